@@ -1,6 +1,7 @@
 //! The runs of an experiment and nothing else: no rows, no tables, no reporting. `benches/sweep.sh` compares a sweep with it.
 
-use folkmoot::experiment::sweep::{Bench, Instead, Job, Plan};
+use folkmoot::experiment::sweep::Bench;
+use folkmoot::plan::{Instead, Job, Plan};
 use std::path::Path;
 use std::sync::atomic::AtomicBool;
 

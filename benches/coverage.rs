@@ -13,9 +13,10 @@
 use folkmoot::dice::{Dice, Key, Purpose, Stream};
 use folkmoot::discovery::{Cases, Input, Patience, Search, Values, Wanted, discover};
 use folkmoot::experiment::sensitivity::sensitivity;
-use folkmoot::experiment::sweep::{Instead, Plan, Request, Shard, Way, sweep};
+use folkmoot::experiment::sweep::{Request, sweep};
 use folkmoot::experiment::{How, Progress};
-use folkmoot::export::{LEVEL, Manifest};
+use folkmoot::folder::{LEVEL, Manifest};
+use folkmoot::plan::{Instead, Plan, Shard, Way};
 use folkmoot::stats::sensitivity::{self, Cell, Estimate, Luck, Measure, given, morris, sobol};
 use folkmoot::stats::{Crossing, Interval, mean, quantile};
 use folkmoot::tables::{Axis, Column, Levels, Question, Settings, Tables, answer};

@@ -40,10 +40,14 @@
 //! | [`theory`] | closed forms: what must come out where the answer is known |
 //! | [`validate`] | published numbers against what is answered here |
 //! | [`stats`] | intervals and quantiles of what came out |
-//! | [`discovery`] | under which rules and in which worlds it goes wrong |
-//! | [`experiment`] | many replicates, in parallel, to one answer |
-//! | [`export`] | the result folder: tables, pictures, manifest |
+//! | [`error`] | what can go wrong with a study |
+//! | [`runs`] | replicates, one by one and on many threads |
+//! | [`plan`] | from the file of an experiment to its points and the order of their runs |
+//! | [`folder`] | the result folder: who may write there, rows, manifest |
 //! | [`tables`] | what the tables of a result folder say, read back |
+//! | [`discovery`] | under which rules and in which worlds it goes wrong |
+//! | [`export`] | what is made of finished rows: the tables of the end, pictures, the page of a brief |
+//! | [`experiment`] | from a question to its answer: run, sweep, compare, sensitivity, brief |
 //! | [`cli`] | one file per verb of the command line |
 //! | [`guide`] | chapters behind the README |
 //!
@@ -64,7 +68,7 @@
 
 pub use folkmoot_base::{dice, math, power, rules, stats, text, theory, units};
 pub use folkmoot_model::{agents, attack, engine, event, metrics, scenario, story, world};
-pub use folkmoot_study::{discovery, experiment, export, tables};
+pub use folkmoot_study::{discovery, error, experiment, export, folder, plan, runs, tables};
 pub use folkmoot_validate as validate;
 
 pub mod cli;

@@ -1,8 +1,9 @@
 //! What every verb that runs things needs: threads, what to do about results, interruptions.
 
 use super::{Failure, talk};
+use crate::error::Error;
 use crate::experiment::How;
-use crate::export::{Counts, Error, Format, Mode};
+use crate::folder::{Counts, Format, Mode};
 use std::num::NonZeroUsize;
 use std::path::Path;
 use std::process::ExitCode;
@@ -143,7 +144,7 @@ pub fn quietly<T>(piece: impl FnOnce() -> T) -> Result<T, String> {
     QUIET.store(true, Ordering::Relaxed);
     let done = std::panic::catch_unwind(std::panic::AssertUnwindSafe(piece));
     QUIET.store(false, Ordering::Relaxed);
-    done.map_err(|payload| crate::experiment::said(payload.as_ref()))
+    done.map_err(|payload| crate::runs::said(payload.as_ref()))
 }
 
 /// How to go on after an interruption.

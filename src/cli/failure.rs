@@ -1,8 +1,8 @@
 //! What is said when a verb fails: to people `error:` and `hint:`, to programs one JSON object of the same four parts.
 
 use super::{WRONG_REQUEST, talk};
+use crate::error::Error;
 use crate::experiment::origin::OriginError;
-use crate::export::Error;
 use crate::scenario::Problems;
 use crate::text::{message, visible_lines};
 use serde_json::{Value, json};

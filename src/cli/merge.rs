@@ -2,7 +2,8 @@
 
 use super::conducting::Filling;
 use super::{Failure, sweep};
-use crate::experiment::sweep::{Instead, Parts, Plan, Request};
+use crate::experiment::sweep::{Parts, Request};
+use crate::plan::{Instead, Plan};
 use std::path::PathBuf;
 use std::process::ExitCode;
 

@@ -1,7 +1,7 @@
 //! `folkmoot metrics`: what is measured, from the registry, or the columns of one scenario.
 
 use super::{Failure, figures};
-use crate::export::{direction, unit, when};
+use crate::folder::{direction, unit, when};
 use crate::metrics::{self, Better, Column, Columns, Unit};
 use crate::scenario::Scenario;
 use serde_json::Value;

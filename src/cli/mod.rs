@@ -36,7 +36,7 @@ mod variant;
 mod verify;
 mod words;
 
-use crate::export::{BUILD, Build};
+use crate::folder::{BUILD, Build};
 use clap::error::ErrorKind;
 use clap::{Parser, Subcommand};
 use failure::Failure;

@@ -1,7 +1,7 @@
 //! `folkmoot new`: a scenario to start from, comments and all.
 
 use super::{Failure, figures, talk};
-use crate::experiment::sweep::STARTER;
+use crate::plan::STARTER;
 use crate::scenario::PRESETS;
 use std::fs::File;
 use std::io::{self, ErrorKind, Write};

@@ -2,8 +2,8 @@
 
 use super::line::Line;
 use super::{results, talk};
-use crate::experiment::{Progress, Status};
-use crate::export::run_id;
+use crate::experiment::Progress;
+use crate::runs::{Status, run_id};
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 use std::io::IsTerminal;
 use std::path::Path;

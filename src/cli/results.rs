@@ -2,9 +2,11 @@
 
 use super::figures::once;
 use super::{Failure, talk};
-use crate::experiment::sweep::REPORTED;
-use crate::export::{Drawing, Error, Left, leave};
+use crate::error::Error;
+use crate::export::Drawing;
+use crate::folder::{Left, leave};
 use crate::metrics::Better;
+use crate::plan::REPORTED;
 use crate::scenario::nearest_or_all;
 use crate::tables::Tables;
 use crate::text::quoted;

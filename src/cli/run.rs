@@ -6,7 +6,7 @@ use super::progress::Bar;
 use super::scenario::{self, Edit};
 use super::{EXIT_CODES, Failure, talk, words};
 use crate::experiment::{BESIDE, Ended, Request, conduct};
-use crate::export::Identity;
+use crate::runs::Identity;
 use crate::scenario::{MOST_RUNS, Scenario};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;

@@ -3,9 +3,9 @@
 use super::conducting::{self, STOP};
 use super::progress::replay;
 use super::{Failure, talk};
-use crate::experiment::MODEL_VERSION;
 use crate::experiment::origin::Origin;
 use crate::experiment::verify::{Difference, Files, Request, Verdict, verify};
+use crate::runs::MODEL_VERSION;
 use serde_json::json;
 use std::path::PathBuf;
 use std::process::ExitCode;

@@ -3,9 +3,10 @@
 use super::answer::answer;
 use super::figures::{aligned, count, full, is_percent, suffix, value};
 use super::telling::wrapped;
-use crate::experiment::{Finished, MODEL_VERSION};
-use crate::export::Finding;
+use crate::experiment::Finished;
+use crate::folder::Finding;
 use crate::metrics::{Column, Unit};
+use crate::runs::MODEL_VERSION;
 use crate::scenario::Scenario;
 use crate::stats::{Interval, Method, Paired, Summary};
 use serde::{Serialize, Serializer};
@@ -236,7 +237,7 @@ pub fn with(mut object: Value, more: Value) -> Value {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::export::Answer;
+    use crate::folder::Answer;
     use crate::metrics::Columns;
 
     #[test]

@@ -3,7 +3,7 @@
 #![allow(unsafe_code, reason = "a global allocator cannot be written without it")]
 
 use folkmoot::engine::Simulation;
-use folkmoot::experiment::{Status, Worker};
+use folkmoot::runs::{Status, Worker};
 use folkmoot::scenario::Scenario;
 use std::alloc::{GlobalAlloc, Layout, System};
 use std::cell::Cell;

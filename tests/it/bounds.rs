@@ -3,7 +3,7 @@
 
 use crate::cli::{Place, code, refused, stderr, stdout};
 use expect_test::expect;
-use folkmoot::export::Stopwatch;
+use folkmoot::runs::Stopwatch;
 use std::fs;
 use std::process::{Command, Output};
 use std::time::Duration;

@@ -3,9 +3,10 @@
 
 use expect_test::{Expect, expect};
 use folkmoot::dice::{Dice, Key, Purpose};
-use folkmoot::experiment::{Ended, How, Order, Progress, Request, conduct};
-use folkmoot::export::Mode;
+use folkmoot::experiment::{Ended, How, Progress, Request, conduct};
+use folkmoot::folder::Mode;
 use folkmoot::metrics::{self, Columns};
+use folkmoot::runs::Order;
 use folkmoot::scenario::Scenario;
 use serde_json::Value;
 use std::collections::BTreeMap;

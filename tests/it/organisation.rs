@@ -4,8 +4,8 @@
 use crate::board::{NEUTRAL, NOBODY_LEAVES};
 use folkmoot::engine::Simulation;
 use folkmoot::event::{Choice, Event};
-use folkmoot::experiment::Worker;
 use folkmoot::metrics::Columns;
+use folkmoot::runs::Worker;
 use folkmoot::scenario::{PRESETS, Scenario};
 use folkmoot::units::Money;
 use std::collections::BTreeMap;

@@ -2,7 +2,7 @@
 //! the pattern, the others are its controls.
 
 use crate::people::mean;
-use folkmoot::experiment::sweep::{Instead, Plan};
+use folkmoot::plan::{Instead, Plan};
 use std::path::Path;
 
 /// What the first world of a pattern shows, its controls must not.

@@ -2,8 +2,8 @@
 
 use crate::random::Choices;
 use folkmoot::engine::Simulation;
-use folkmoot::experiment::Worker;
 use folkmoot::metrics::Columns;
+use folkmoot::runs::Worker;
 use folkmoot::scenario::Scenario;
 use std::sync::atomic::AtomicBool;
 

@@ -2,7 +2,7 @@
 //! generated sections anew; nobody edits them by hand.
 
 use expect_test::expect_file;
-use folkmoot::experiment::sweep::{Instead, Plan};
+use folkmoot::plan::{Instead, Plan};
 use folkmoot::scenario::Scenario;
 use std::fs;
 use std::path::{Path, PathBuf};

@@ -22,11 +22,11 @@
 use crate::board::{READERS, board, group, parse, veto, vote};
 use folkmoot::engine::Simulation;
 use folkmoot::event::{Event, Outcome};
-use folkmoot::experiment::{Run, Worker};
 use folkmoot::metrics::Columns;
 use folkmoot::rules::hat::lifts;
 use folkmoot::rules::majority::Majority;
 use folkmoot::rules::{Count, Side};
+use folkmoot::runs::{Run, Worker};
 use folkmoot::scenario::Scenario;
 use folkmoot::units::{Tick, Weight};
 use std::sync::atomic::AtomicBool;

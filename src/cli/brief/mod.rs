@@ -19,7 +19,7 @@ use super::variant::{self, Files, Variant};
 use super::{Failure, results, talk};
 use crate::experiment::brief::{Brief, Request, brief};
 use crate::export::brief::{MOST_SETS, html};
-use crate::export::csv_table;
+use crate::folder::csv_table;
 use std::num::NonZeroUsize;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;

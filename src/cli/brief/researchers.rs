@@ -3,7 +3,7 @@
 use super::Told;
 use crate::experiment::brief::{Asked, LEVEL, Row, Step, bounds};
 use crate::export::brief::Table;
-use crate::export::csv_table;
+use crate::folder::csv_table;
 use crate::stats::{proportion, quantile_interval, t_interval};
 
 /// What a row is called in tables, the metric that it is made of, and its unit.

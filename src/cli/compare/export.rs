@@ -3,8 +3,9 @@
 use super::Told;
 use crate::cli::figures::{apart, header};
 use crate::cli::{Failure, results};
-use crate::experiment::compare::{Contrast, KEPT, LEVEL, Pair};
-use crate::export::{Drawn, Effect, Picture, contrasts, csv_table, refuse_old, refuse_results, stems};
+use crate::experiment::compare::{Contrast, LEVEL, Pair, contrasts};
+use crate::export::{Drawn, Effect, Picture};
+use crate::folder::{KEPT, csv_table, refuse_old, refuse_results, stems};
 use crate::story::outcome_word;
 use std::path::Path;
 

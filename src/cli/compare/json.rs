@@ -2,8 +2,8 @@
 
 use super::Told;
 use crate::cli::words::{in_json, of_pairs, with};
-use crate::experiment::MODEL_VERSION;
 use crate::experiment::compare::{Change, Contrast, Pair};
+use crate::runs::MODEL_VERSION;
 use crate::story::outcome_word;
 use serde_json::{Map, Value, json};
 

@@ -4,7 +4,7 @@ use super::inputs::{ends, let_in};
 use super::{Told, picture};
 use crate::cli::results;
 use crate::discovery::{Found, Limit};
-use crate::export::{OF_BOXES, OF_PEELING, cell, column_names, csv_table};
+use crate::folder::{OF_BOXES, OF_PEELING, cell, column_names, csv_table};
 use crate::scenario::Scale;
 use crate::tables::Levels;
 use std::path::Path;

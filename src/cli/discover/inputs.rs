@@ -135,7 +135,7 @@ fn either(words: &[&str]) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::tables::Role;
+    use crate::plan::Role;
 
     fn short(axis: &Axis) -> &str {
         &axis.short

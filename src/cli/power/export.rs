@@ -5,7 +5,8 @@ use super::stages::AtRest;
 use super::words;
 use crate::cli::figures::header;
 use crate::cli::{Failure, results, talk};
-use crate::export::{Dot, Drawn, Picture, refuse_old, refuse_results, stems, write_new};
+use crate::export::{Dot, Drawn, Picture};
+use crate::folder::{refuse_old, refuse_results, stems, write_new};
 use std::path::Path;
 
 /// Refuses a place for the picture of one body before it is drawn.
@@ -113,7 +114,7 @@ fn table(stages: &[AtRest]) -> Vec<u8> {
         let head = [&stage.kind, &stage.stage, stage.mechanism, stage.body.as_deref().unwrap_or_default()];
         rows.extend((0..sheet.names.len()).map(|seat| head.map(str::to_owned).into_iter().chain(row(sheet, seat)).collect()));
     }
-    crate::export::csv_table(rows)
+    crate::folder::csv_table(rows)
 }
 
 fn row(sheet: &Sheet, seat: usize) -> Vec<String> {

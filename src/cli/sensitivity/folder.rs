@@ -5,9 +5,11 @@ use crate::cli::line::Line;
 use crate::cli::results::{self, usual_folder};
 use crate::cli::{Failure, conducting, sweep, talk};
 use crate::experiment::How;
+use crate::experiment::estimates::sensitivity as table;
 use crate::experiment::sensitivity::{Answer, foresee, sensitivity};
-use crate::experiment::sweep::{Instead, Plan, Request};
-use crate::export::{Mode, SENSITIVITY, sensitivity as table};
+use crate::experiment::sweep::Request;
+use crate::folder::{Mode, SENSITIVITY};
+use crate::plan::{Instead, Plan};
 use std::path::Path;
 use std::process::ExitCode;
 

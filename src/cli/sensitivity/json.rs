@@ -1,9 +1,9 @@
 //! What outcomes depend on, as one JSON object.
 
 use crate::cli::words::in_json;
-use crate::experiment::MODEL_VERSION;
 use crate::experiment::sensitivity::{Answer, Finding};
-use crate::experiment::sweep::Way;
+use crate::plan::Way;
+use crate::runs::MODEL_VERSION;
 use crate::stats::sensitivity::Estimate;
 use serde_json::{Value, json};
 

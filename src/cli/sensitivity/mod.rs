@@ -10,7 +10,7 @@ pub use folder::told;
 
 use super::Failure;
 use super::scenario::{self, Edit};
-use crate::experiment::sweep::is_experiment;
+use crate::plan::is_experiment;
 use crate::scenario::MOST_RUNS;
 use std::path::PathBuf;
 use std::process::ExitCode;

@@ -3,9 +3,9 @@
 use super::words;
 use crate::cli::figures::{apart, behind, factor};
 use crate::experiment::sensitivity::{Answer, Finding};
-use crate::experiment::sweep::Way;
 use crate::export::{Beside, Drawn, Influence, Picture, Ranking};
 use crate::metrics::name;
+use crate::plan::Way;
 use crate::stats::sensitivity::Measure;
 use crate::text::capital;
 

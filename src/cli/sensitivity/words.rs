@@ -3,8 +3,8 @@
 use crate::cli::figures::{aligned, apart, behind, once, value};
 use crate::cli::finding::missing;
 use crate::experiment::sensitivity::{Answer, Finding};
-use crate::experiment::sweep::Way;
 use crate::metrics::Unit;
+use crate::plan::Way;
 use crate::stats::sensitivity::{Estimate, Measure};
 use crate::story::words::list;
 

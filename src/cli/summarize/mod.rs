@@ -5,7 +5,8 @@ mod words;
 
 use super::Failure;
 use super::results::{self, axes};
-use crate::export::answers::{self, CONTRASTS, SETTINGS, SUMMARY};
+use crate::export::answers;
+use crate::folder::{CONTRASTS, SETTINGS, SUMMARY};
 use crate::scenario::{Scale, quantity};
 use crate::tables::{Answer, Question, Settings, Tables, answer};
 use std::path::PathBuf;

@@ -3,7 +3,8 @@
 use super::words::settings;
 use crate::cli::figures::aligned;
 use crate::cli::{Failure, talk};
-use crate::experiment::sweep::{ENOUGH, Plan, Probe, probe};
+use crate::experiment::sweep::{ENOUGH, Probe, probe};
+use crate::plan::Plan;
 use crate::scenario::in_bytes;
 use serde_json::json;
 use std::process::ExitCode;

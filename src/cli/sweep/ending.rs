@@ -10,10 +10,12 @@
 use super::words;
 use crate::cli::discover::{self, Condition};
 use crate::cli::{Failure, plot, sensitivity, summarize, talk, usual};
-use crate::experiment::sweep::{Finished, Plan};
-use crate::export::survey::{Kind, SAMPLED};
+use crate::experiment::sweep::Finished;
+use crate::export::survey::SAMPLED;
 use crate::export::sweep::Told;
+use crate::folder::Kind;
 use crate::metrics::Unit;
+use crate::plan::Plan;
 use std::path::Path;
 
 /// Settings that have room for a panel each.

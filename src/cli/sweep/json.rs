@@ -1,8 +1,9 @@
 //! What a sweep says, as one object.
 
 use crate::cli::words::{InOrder, in_json, numbers};
-use crate::experiment::MODEL_VERSION;
-use crate::experiment::sweep::{Finished, Plan};
+use crate::experiment::sweep::Finished;
+use crate::plan::Plan;
+use crate::runs::MODEL_VERSION;
 use serde::Serialize;
 
 /// The object, with a line end.

@@ -1,6 +1,6 @@
 //! `--shard I/N`, and `env/N` for engines that number their jobs.
 
-use crate::experiment::sweep::Shard;
+use crate::plan::Shard;
 
 /// Where engines say which job this is: Slurm, Kubernetes, AWS Batch, HyperQueue.
 const NUMBERS: [&str; 4] = ["SLURM_ARRAY_TASK_ID", "JOB_COMPLETION_INDEX", "AWS_BATCH_JOB_ARRAY_INDEX", "HQ_TASK_ID"];

@@ -8,7 +8,7 @@
 use super::Args;
 use crate::cli::line::Line;
 use crate::cli::{Failure, talk};
-use crate::export::{refuse_old, write_new};
+use crate::folder::{refuse_old, write_new};
 use crate::text::quoted;
 use std::path::{Path, PathBuf};
 

@@ -2,11 +2,12 @@
 
 use crate::cli::figures::{aligned, count, full, listed, mark, value};
 use crate::cli::finding::{Found, can_be_told, lines};
-use crate::experiment::sweep::{Finished, Plan, Point};
-use crate::export::Answer;
+use crate::experiment::sweep::Finished;
 use crate::export::survey::shown_settings;
 use crate::export::sweep::Told;
+use crate::folder::Answer;
 use crate::metrics::{Better, Column, Unit};
+use crate::plan::{Plan, Point};
 use crate::scenario::shown;
 use crate::stats::Sight;
 use crate::tables::Measure;

@@ -1,12 +1,16 @@
 //! From a scenario to a finished result folder: claim, run what is missing, write in plan order, finish.
 
+use super::compare::differences;
 use super::counterfactual::{beside, counterfactual};
-use super::sweep::{Plan, SCENARIO, Schedule, Written, run_all};
-use super::{Order, Pool, Run};
-use crate::export::{
-    Axes, Claim, Counts, Earlier, Error, Finding, Folder, Format, Identity, Manifest, Mode, Rows, State, Stopwatch, add_twins,
-    columns, differences, finish, forms, read_back, refuse_format, refuse_missing_raw, refuse_more, sweep, twins,
+use super::sweep::{Written, run_all};
+use crate::error::Error;
+use crate::export::{finish, sweep};
+use crate::folder::{
+    Axes, Claim, Counts, Earlier, Finding, Folder, Format, Manifest, Mode, Rows, State, add_twins, columns, forms, read_back,
+    refuse_format, refuse_missing_raw, refuse_more, twins,
 };
+use crate::plan::{Plan, SCENARIO, Schedule};
+use crate::runs::{Identity, Order, Pool, Run, Stopwatch};
 use folkmoot_base::stats::Paired;
 use folkmoot_model::scenario::Scenario;
 use std::path::{Path, PathBuf};

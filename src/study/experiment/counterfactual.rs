@@ -1,10 +1,12 @@
 //! The rule that a question is about, beside its absence: the replicates of a result folder are lived once more without it, under
 //! the same dice, and what differs is a table of the folder.
 
-use super::compare::{Changes, Contest, Kept, Round, gather, places};
+use super::Progress;
+use super::compare::{Changes, Contest, Kept, Round, contrasts, gather, places};
 use super::conduct::{Request, Watch};
-use super::{Progress, Status, Worker};
-use crate::export::{Error, Folder, Rows, WITHOUT, contrasts, refusal};
+use crate::error::{Error, refusal};
+use crate::folder::{Folder, Rows, WITHOUT};
+use crate::runs::{Status, Worker};
 use folkmoot_model::metrics::Columns;
 use folkmoot_model::scenario::{NONE, Scenario};
 use std::path::Path;

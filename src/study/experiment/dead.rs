@@ -3,8 +3,8 @@
 //! A parameter that moves no metric, at the end or at any reporting date, is ignored, or the scenario has nothing for it to act
 //! on: attention in a group that is asked for nothing, a stage whose guard never holds.
 
-use super::{Pool, Run, Status, Worker};
-use crate::export::Error;
+use crate::error::Error;
+use crate::runs::{Pool, Run, Status, Worker};
 use folkmoot_model::metrics::Columns;
 use folkmoot_model::scenario::{Knob, Problems, Scenario, knobs};
 use std::path::{Path, PathBuf};

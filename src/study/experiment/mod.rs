@@ -11,10 +11,8 @@ pub mod compare;
 mod conduct;
 mod counterfactual;
 pub mod dead;
-mod machine;
-mod ordered;
+pub mod estimates;
 pub mod origin;
-mod replicate;
 pub mod sensitivity;
 pub mod sweep;
 pub mod tornado;
@@ -22,8 +20,3 @@ pub mod verify;
 
 pub use conduct::{Ended, Finished, How, Progress, Request, conduct};
 pub use counterfactual::{BESIDE, counterfactual};
-pub use ordered::{Order, Pool, in_order, in_order_within};
-pub use replicate::{Dates, Run, Status, Worker, said};
-
-/// Version of the model: results may only differ between two versions.
-pub const MODEL_VERSION: &str = env!("CARGO_PKG_VERSION");

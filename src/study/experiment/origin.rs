@@ -1,8 +1,10 @@
 //! From a result folder back to its runs: with the copies of scenario and experiment that it keeps, any row can be made again.
 
-use super::MODEL_VERSION;
-use super::sweep::{EXPERIMENT, Instead, Plan, SCENARIO};
-use crate::export::{Error, Layout, Manifest, POINTS, refusal, sweep};
+use crate::error::{Error, refusal};
+use crate::export::sweep;
+use crate::folder::{Layout, Manifest, POINTS};
+use crate::plan::{EXPERIMENT, Instead, Plan, SCENARIO};
+use crate::runs::MODEL_VERSION;
 use folkmoot_model::scenario::{Problems, Scenario};
 use std::fs::File;
 use std::io::{BufRead, BufReader};

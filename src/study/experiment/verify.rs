@@ -1,9 +1,11 @@
 //! Whether a result folder is what its scenario gives: its files against the hash in its manifest, and rows of it made again.
 
 use super::origin::{Origin, each_line};
-use super::sweep::{Bench, Job};
-use super::{Pool, Run, Status};
-use crate::export::{Error, RUNS};
+use super::sweep::Bench;
+use crate::error::Error;
+use crate::folder::RUNS;
+use crate::plan::Job;
+use crate::runs::{Pool, Run, Status};
 use folkmoot_base::dice::Key;
 use std::collections::BinaryHeap;
 use std::sync::atomic::AtomicBool;

@@ -1,17 +1,11 @@
 //! Tables that are made from the tables of a result folder: what its settings say, and how they differ from the baseline.
 
-use super::columns::{OF_CONTRASTS, OF_SUMMARY, OF_WORST, column_names};
-use super::contrasts::paired;
-use super::summary::cells;
-use super::{cell, table, unit};
+use crate::folder::column_names;
+use crate::folder::columns::{OF_CONTRASTS, OF_SUMMARY, OF_WORST};
+use crate::folder::summary::cells;
+use crate::folder::{cell, table, unit};
 use crate::tables::{Answer, Settings, Tables};
-
-/// The table of settings of levers.
-pub const SETTINGS: &str = "settings.csv";
-/// The table of differences from the baseline.
-pub const CONTRASTS: &str = "contrasts.csv";
-/// The table of points.
-pub const SUMMARY: &str = "summary.csv";
+use folkmoot_base::stats::Paired;
 
 /// `summary.csv` as a sweep writes it, a row per point and metric; without axes as runs of one scenario do. `settings` are those of
 /// all axes.
@@ -69,4 +63,14 @@ fn told(tables: &Tables, settings: &Settings, setting: usize, answer: &Answer) -
     let measure = &tables.metrics[answer.metric];
     let (word, summary) = (measure.unit.map_or("", unit), answer.sights[setting].summary.as_ref());
     settings.cells[setting].clone().into_iter().chain(cells(&measure.id, word, summary, answer.medians[setting]))
+}
+
+/// What a difference says: pairs, both means, the difference and its interval; then how much the common dice help, and p values.
+pub(crate) fn paired(paired: Option<Paired>, p_holm: Option<f64>) -> [Vec<String>; 2] {
+    let of = |value: fn(&Paired) -> Option<f64>| cell(paired.as_ref().and_then(value));
+    let n = paired.map_or(0, |paired| paired.n).to_string();
+    let means = [of(|paired| Some(paired.a)), of(|paired| Some(paired.b)), of(|paired| Some(paired.difference))];
+    let ends = [of(|paired| Some(paired.interval?.low)), of(|paired| Some(paired.interval?.high))];
+    let probable = vec![of(|paired| paired.variance_ratio), of(|paired| paired.p), cell(p_holm)];
+    [std::iter::once(n).chain(means).chain(ends).collect(), probable]
 }

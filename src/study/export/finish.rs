@@ -1,7 +1,8 @@
 //! The tables and pictures of the end of runs of one scenario, made from the rows.
 
 use super::sweep::{Ending, finish_raw, tell};
-use super::{Error, Finding, Rows, series, summary};
+use crate::error::Error;
+use crate::folder::{Finding, Rows, series, summary};
 
 /// Writes `summary.csv`, `series.csv`, the course of every run if it is wanted, and the pictures of a finished experiment, whose plan
 /// has one point; `order` holds the point of each row. Gives the answers, and why pictures are missing if any are: no number waits for

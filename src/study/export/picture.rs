@@ -1,6 +1,6 @@
 //! Pictures that somebody asked for: what they are drawn from.
 
-use super::Error;
+use crate::error::Error;
 use folkmoot_base::power::Estimate;
 
 /// What stands above and below every picture of a folder.
@@ -234,5 +234,5 @@ impl Drawing {
 #[cfg(not(feature = "plots"))]
 pub(in crate::export) fn without_pictures() -> Error {
     let hint = "build it without `--no-default-features`, or leave out `--out`";
-    super::refusal("this build of folkmoot".as_ref(), "no pictures", "the feature `plots`", hint)
+    crate::error::refusal("this build of folkmoot".as_ref(), "no pictures", "the feature `plots`", hint)
 }

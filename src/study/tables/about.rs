@@ -1,7 +1,7 @@
 //! What a folder says beside its tables: name, question, seed. All of it may be missing.
 
-use crate::experiment::sweep::Design;
-use crate::export::{Manifest, RUNS};
+use crate::folder::{Manifest, RUNS};
+use crate::plan::Design;
 use std::collections::BTreeMap;
 use std::path::Path;
 

@@ -2,7 +2,7 @@
 
 use super::held::held;
 use super::{Column, Measure, Over, Settings, Tables};
-use crate::export::LEVEL;
+use crate::folder::LEVEL;
 use folkmoot_base::stats::{Interval, Kind, Paired, Sight, Summary, holm, of_means, quantile_interval, sights};
 use folkmoot_model::metrics::Unit;
 use std::collections::BTreeMap;

@@ -1,25 +1,7 @@
 //! An axis as the tables show it: its path, what it is to a designer, and its values as numbers where they are numbers.
 
+use crate::plan::Role;
 use folkmoot_model::scenario::{Scale, quantity};
-
-/// What an axis is to a designer.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Role {
-    /// Designers choose it.
-    Lever,
-    /// Nobody controls it.
-    World,
-}
-
-impl Role {
-    /// The word in tables.
-    pub fn word(self) -> &'static str {
-        match self {
-            Role::Lever => "lever",
-            Role::World => "world",
-        }
-    }
-}
 
 /// The values of an axis, point by point.
 #[derive(Clone, Debug, PartialEq)]
@@ -103,31 +85,6 @@ fn numbers(cells: &[&str]) -> Option<Levels> {
     Some(Levels::Numbers(scale, read.into_iter().map(|(_, number)| number).collect()))
 }
 
-/// Whether a path ends in these words, or is all of them.
-pub fn ends_in(path: &str, end: &str) -> bool {
-    path.strip_suffix(end).is_some_and(|rest| rest.is_empty() || rest.ends_with('.'))
-}
-
-/// The shortest end of a path, in whole words, that no other path has.
-pub fn short(path: &str, paths: &[&str]) -> String {
-    let words: Vec<&str> = path.split('.').collect();
-    let ends = (1..=words.len()).map(|n| words[words.len() - n..].join("."));
-    let mut own = ends.filter(|end| paths.iter().filter(|path| ends_in(path, end)).count() <= 1);
-    own.next().unwrap_or_else(|| path.to_owned())
-}
-
-/// The number of the axis that a word names: by its path, or an end of it that no other path has. `None` if there is none.
-///
-/// # Errors
-/// In words, when several paths end so.
-pub fn named(word: &str, paths: &[&str]) -> Result<Option<usize>, String> {
-    let mut matching = (0..paths.len()).filter(|&idx| ends_in(paths[idx], word));
-    match (matching.next(), matching.next()) {
-        (Some(_), Some(_)) => Err(format!("`{word}` is the end of several paths")),
-        (found, _) => Ok(found),
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -152,11 +109,5 @@ mod tests {
         assert_eq!(axis(&["7 days", "24 hours", "7 days"]).cells, ["24 hours", "7 days"]);
         assert_eq!(axis(&["none", "2%", "1%"]).cells, ["none", "2%", "1%"]);
         assert!(!axis(&["3", "3"]).varies());
-    }
-
-    #[test]
-    fn a_short_name_is_one_that_no_other_path_has() {
-        let paths = ["people.core.count", "people.partners.count", "seats"];
-        assert_eq!(paths.map(|path| short(path, &paths)), ["core.count", "partners.count", "seats"]);
     }
 }

@@ -2,7 +2,8 @@
 
 use super::read::{self, Cells, number};
 use super::{Settings, Tables};
-use crate::export::{Date, Error, SERIES};
+use crate::error::Error;
+use crate::folder::{Date, SERIES};
 use folkmoot_base::stats::{mean, quantile};
 use std::collections::BTreeMap;
 

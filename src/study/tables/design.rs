@@ -2,7 +2,7 @@
 
 use super::Tables;
 use super::read::{Cells, no_column};
-use crate::export::{Error, refusal};
+use crate::error::{Error, refusal};
 use std::collections::BTreeMap;
 
 impl Tables {

@@ -2,7 +2,7 @@
 
 use super::held::held;
 use super::{Column, Settings, Tables};
-use crate::export::LEVEL;
+use crate::folder::LEVEL;
 use folkmoot_base::stats::{is_told, mean};
 
 /// Where a setting stands.

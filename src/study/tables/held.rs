@@ -9,8 +9,9 @@
 //! Fisher's analysis of covariance (1932); with slopes of their own for each setting it is good for any shape of effect where levers
 //! were drawn: Lin, "Agnostic notes on regression adjustments to experimental data" (2013).
 
-use super::{Column, Over, Role, Settings, Tables};
-use crate::export::LEVEL;
+use super::{Column, Over, Settings, Tables};
+use crate::folder::LEVEL;
+use crate::plan::Role;
 use folkmoot_base::math;
 use folkmoot_base::stats::sensitivity::{correlations, take_out};
 use folkmoot_base::stats::{Error, Paired};

@@ -24,7 +24,6 @@
 mod about;
 mod answer;
 mod axis;
-mod called;
 mod course;
 mod design;
 mod front;
@@ -37,14 +36,14 @@ mod trend;
 
 pub use about::About;
 pub use answer::{Answer, Contrast, Question, Worst, answer};
-pub use axis::{Axis, Levels, Role, named, short};
-pub use called::{called, two_words};
+pub use axis::{Axis, Levels};
 pub use front::{Standing, standings};
 pub use measure::Measure;
 pub use settings::{Over, Settings, Values};
 pub use trend::{Course, course, scale};
 
-use crate::export::Error;
+use crate::error::Error;
+use crate::plan::{Role, ends_in};
 use folkmoot_base::stats::Crossing;
 use std::collections::BTreeMap;
 use std::path::PathBuf;
@@ -131,7 +130,7 @@ impl Tables {
     /// The number of the axis with this path, or with this end of a path if no other has it.
     pub fn axis(&self, word: &str) -> Option<usize> {
         let whole = self.axes.iter().position(|axis| axis.path == word);
-        let mut ending = (0..self.axes.len()).filter(|&idx| axis::ends_in(&self.axes[idx].path, word));
+        let mut ending = (0..self.axes.len()).filter(|&idx| ends_in(&self.axes[idx].path, word));
         whole.or_else(|| ending.next().filter(|_| ending.next().is_none()))
     }
 

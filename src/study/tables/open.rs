@@ -1,10 +1,10 @@
 //! Opening a result folder: what makes it one, which columns are axes and which are metrics, which rows count.
 
-use super::axis::short;
-use super::called::called;
 use super::read::{self, Cells};
-use super::{About, Axis, Measure, Point, Role, Tables};
-use crate::export::{COLUMNS, Counts, Error, Manifest, POINTS, RUNS, SEED, SHARDS, State, direction_of, refusal, unit_of};
+use super::{About, Axis, Measure, Point, Tables};
+use crate::error::{Error, refusal};
+use crate::folder::{COLUMNS, Counts, Manifest, POINTS, RUNS, SEED, SHARDS, State, direction_of, unit_of};
+use crate::plan::{Role, called, short};
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 

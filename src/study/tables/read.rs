@@ -1,7 +1,7 @@
 //! Cells of a CSV table, row by row, and the numbers in them. What does not fit is told with its line.
 
 use super::Tables;
-use crate::export::{Error, refusal};
+use crate::error::{Error, refusal};
 use csv::StringRecord;
 use folkmoot_base::text::unguarded;
 use folkmoot_model::scenario::nearest_or_all;

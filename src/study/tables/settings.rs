@@ -17,8 +17,10 @@
 
 mod compared;
 
-use super::{Axis, Role, Tables};
-use crate::export::{Error, LEVEL, refusal};
+use super::{Axis, Tables};
+use crate::error::{Error, refusal};
+use crate::folder::LEVEL;
+use crate::plan::Role;
 use folkmoot_base::stats::{
     Error as Stray, Kind, Paired, Summary, apart, apart_yes_no, are_yes_no, one_way, paired, paired_yes_no,
 };

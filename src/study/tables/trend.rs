@@ -1,7 +1,7 @@
 //! How a metric goes along one axis of a sampled design, whatever the other axes are: points near each other, taken together.
 
 use super::{Axis, Levels, Tables};
-use crate::export::LEVEL;
+use crate::folder::LEVEL;
 use folkmoot_base::stats::{Kind, Summary, mean};
 use folkmoot_model::scenario::Scale;
 

@@ -2,8 +2,8 @@
 
 use super::{Told, words};
 use crate::cli::words::in_json;
-use crate::experiment::MODEL_VERSION;
 use crate::experiment::tornado::{Bar, End, Outcome};
+use crate::runs::MODEL_VERSION;
 use serde_json::{Value, json};
 
 /// The whole as one JSON object, with a line end.

@@ -8,10 +8,11 @@ use super::Args;
 use crate::cli::line::Line;
 use crate::cli::progress::over_versions;
 use crate::cli::{Failure, conducting, results, scenario, talk};
-use crate::experiment::sweep::REPORTED;
+use crate::experiment::estimates;
 use crate::experiment::tornado::{Request, Tornado, tornado};
-use crate::export::{self, SENSITIVITY, WRITTEN};
+use crate::folder::{SENSITIVITY, WRITTEN};
 use crate::metrics::Columns;
+use crate::plan::REPORTED;
 use crate::scenario::{Said, Scenario, nearest_or_all, said};
 use std::path::Path;
 use std::process::ExitCode;
@@ -51,7 +52,7 @@ pub fn of_scenario(args: &Args) -> Result<ExitCode, Failure> {
     let again = line(args, &scenario, replicates);
     let told = Told { scenario: &scenario, assumptions: &assumptions, replicates, found, again };
     talk::print(&if args.json { json::object(&told) } else { words::in_words(&told, args.all) })?;
-    let mut files = vec![(SENSITIVITY.to_owned(), export::tornado(&told.found, told.assumptions))];
+    let mut files = vec![(SENSITIVITY.to_owned(), estimates::tornado(&told.found, told.assumptions))];
     if cfg!(feature = "plots") {
         files.extend(results::picture("plots/tornado", picture::of(&told).draw()));
     }

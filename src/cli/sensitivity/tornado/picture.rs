@@ -4,7 +4,7 @@ use super::{Told, words};
 use crate::cli::figures::{apart, behind, factor, full};
 use crate::experiment::tornado::{Bar, End, Outcome, Side};
 use crate::export::{self, BarEnd, Drawn, Picture, Ranking};
-use crate::tables::called;
+use crate::plan::called;
 use crate::text::capital;
 
 /// Outcomes that are drawn.

@@ -1,8 +1,8 @@
 //! One dishonest request under every rule set: a typical one of those that end otherwise, never the most dramatic.
 
 use super::Request;
-use crate::experiment::{Pool, Worker};
-use crate::export::Error;
+use crate::error::Error;
+use crate::runs::{Pool, Worker};
 use folkmoot_base::rules::route::{Ending, Stage};
 use folkmoot_base::units::{Money, ProposalId, Tick};
 use folkmoot_model::event::{Event, Outcome};

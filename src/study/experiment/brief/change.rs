@@ -2,8 +2,8 @@
 
 use super::trials::{Row, Trials};
 use super::{CLOSELY, Request, Switch, bounds};
+use crate::error::Error;
 use crate::experiment::tornado::{Side, moved_together};
-use crate::export::Error;
 use folkmoot_model::scenario::{Said, Scenario};
 use folkmoot_model::story::rules;
 use std::ops::Range;

@@ -25,7 +25,7 @@ pub use change::Change;
 pub use choice::Choice;
 pub use trials::{Means, Row, Trials};
 
-use crate::export::Error;
+use crate::error::Error;
 use assumptions::{Question, questions};
 use folkmoot_base::stats::Paired;
 use folkmoot_model::scenario::{Said, Scenario};

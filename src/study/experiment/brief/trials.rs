@@ -1,7 +1,7 @@
 //! Many trials of several rule sets under the same dice, of which only what the page compares is kept.
 
-use crate::experiment::{Pool, Run, Status, Worker};
-use crate::export::Error;
+use crate::error::Error;
+use crate::runs::{Pool, Run, Status, Worker};
 use folkmoot_base::stats::{Paired, mean, paired, quantile};
 use folkmoot_model::metrics::Columns;
 use folkmoot_model::scenario::Scenario;

@@ -2,14 +2,12 @@
 //! one that says what is compared.
 
 use super::{Contest, Round};
-use crate::experiment::{MODEL_VERSION, Status};
-use crate::export::{Error, Identity, open_file, refusal, seal, sha256};
+use crate::error::{Error, refusal};
+use crate::folder::{KEPT, open_file};
+use crate::runs::{Identity, MODEL_VERSION, Status, seal, sha256};
 use std::fs::{File, TryLockError};
 use std::io::{BufRead, BufReader, Seek, SeekFrom, Write};
 use std::path::{Path, PathBuf};
-
-/// The file's name.
-pub const KEPT: &str = "compare.partial";
 
 /// The file of a comparison under way, which nobody else may write.
 pub struct Kept {

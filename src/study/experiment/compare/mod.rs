@@ -9,15 +9,17 @@
 //! same merit, cost and readers. Memory is flat in the number of proposals: of each kind of change one example is kept.
 
 mod change;
+mod contrasts;
 mod fate;
 mod kept;
 
 pub use change::{Change, Changes, Example};
+pub use contrasts::{contrasts, differences};
 pub use fate::{Fate, Fates, Passage};
-pub use kept::{KEPT, Kept};
+pub use kept::Kept;
 
-use super::{Pool, Run, Status, Worker, in_order};
-use crate::export::Error;
+use crate::error::Error;
+use crate::runs::{Pool, Run, Status, Worker, in_order};
 use folkmoot_base::stats::{self, Kind, Paired};
 use folkmoot_model::metrics::{Better, Column, Columns};
 use folkmoot_model::scenario::Scenario;

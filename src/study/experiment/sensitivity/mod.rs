@@ -11,9 +11,9 @@ mod swept;
 
 pub use swept::Swept;
 
-use super::sweep::{EXPERIMENT, Group, Head, Made, Plan, REPORTED, Way};
-use crate::export::{Error, refusal};
-use crate::tables::{Measure as Column, short, two_words};
+use crate::error::{Error, refusal};
+use crate::plan::{EXPERIMENT, Group, Head, Made, Plan, REPORTED, Way, short, two_words};
+use crate::tables::Measure as Column;
 use folkmoot_base::dice::{Dice, Key};
 use folkmoot_base::stats::mean;
 use folkmoot_base::stats::sensitivity::{self as stats, BLOCKS, Cell, Estimate, Input, Luck, Measure, ROWS, WALKS};

@@ -1,6 +1,7 @@
 //! The tables of a finished sweep of ours, with what its manifest says.
 
-use crate::export::{Error, Manifest, State, refusal};
+use crate::error::{Error, refusal};
+use crate::folder::{Manifest, State};
 use crate::tables::Tables;
 use std::path::{Path, PathBuf};
 

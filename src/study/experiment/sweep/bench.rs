@@ -1,8 +1,7 @@
 //! What one thread runs the points of a plan with.
 
-use super::round::Job;
-use super::{Plan, Point};
-use crate::experiment::{Run, Worker};
+use crate::plan::{Job, Plan, Point};
+use crate::runs::{Run, Worker};
 use std::collections::BTreeMap;
 use std::sync::atomic::AtomicBool;
 use std::time::Duration;

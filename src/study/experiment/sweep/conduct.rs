@@ -1,18 +1,19 @@
 //! From a plan to a finished result folder: claim, run what is missing, write in plan order, finish.
 
+use super::Parts;
 use super::bench::Bench;
 use super::extend::{ELSEWHERE, extend};
 use super::merge::merge;
-use super::schedule::Schedule;
-use super::{Parts, Plan, Shard};
+use crate::error::{Error, refusal};
 use crate::experiment::conduct::Watch;
-use crate::experiment::{Ended, How, MODEL_VERSION, Pool, Progress, in_order};
-use crate::export::answers::SUMMARY;
+use crate::experiment::{Ended, How, Progress};
 use crate::export::sweep::{self, Told};
-use crate::export::{
-    Counts, Earlier, Entry, Error, Folder, Identity, Manifest, POINTS, RUNS, Rows, State, Stopwatch, SweepNote, add_twins,
-    axes_for, columns_of_sweep, forms, refusal, refuse_format, refuse_missing_raw, twins,
+use crate::folder::{
+    Counts, Earlier, Entry, Folder, Manifest, POINTS, RUNS, Rows, SUMMARY, State, SweepNote, add_twins, axes_for,
+    columns_of_sweep, forms, refuse_format, refuse_missing_raw, twins,
 };
+use crate::plan::{Plan, Schedule, Shard};
+use crate::runs::{Identity, MODEL_VERSION, Pool, Stopwatch, in_order};
 use std::sync::atomic::AtomicBool;
 use std::time::Duration;
 
@@ -107,7 +108,7 @@ pub fn sweep(request: &Request, stop: &AtomicBool, watch: &mut dyn FnMut(Progres
 
 /// What is run, as the folder keeps it.
 fn copies(plan: &Plan) -> [(&'static str, &[u8]); 2] {
-    [(super::EXPERIMENT, plan.copies[0].as_bytes()), (super::SCENARIO, plan.copies[1].as_bytes())]
+    [(crate::plan::EXPERIMENT, plan.copies[0].as_bytes()), (crate::plan::SCENARIO, plan.copies[1].as_bytes())]
 }
 
 fn manifest(request: &Request) -> Manifest {

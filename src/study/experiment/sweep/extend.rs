@@ -1,11 +1,10 @@
 //! More values or replicates for a sweep that is there, finished or not: the rows that it has are kept, and found instead of run.
 
-use super::file::Instead;
-use super::replicates::Replicates;
-use super::schedule::Schedule;
-use super::{EXPERIMENT, Plan, Shard};
+use crate::error::{Error, refusal};
 use crate::experiment::origin::points_of;
-use crate::export::{Earlier, Error, Folder, Manifest, POINTS, Rows, State, refusal, sweep};
+use crate::export::sweep;
+use crate::folder::{Earlier, Folder, Manifest, POINTS, Rows, State};
+use crate::plan::{EXPERIMENT, Instead, Plan, Replicates, Schedule, Shard};
 use std::collections::BTreeSet;
 
 /// What to do instead.

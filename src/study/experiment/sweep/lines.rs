@@ -1,7 +1,7 @@
 //! The lines of a table, one after the other, from a file that is open only while a piece of it is read: a thousand parts are
 //! more than a process may hold open.
 
-use crate::export::{Error, refusal};
+use crate::error::{Error, refusal};
 use std::fs::File;
 use std::io::{self, BufRead, Read, Seek, SeekFrom};
 use std::path::PathBuf;

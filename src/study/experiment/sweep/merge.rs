@@ -10,11 +10,14 @@
 //! reporting dates, where the experiment asks for them: quantiles over all runs cannot be made of those of the parts.
 
 use super::lines::Lines;
-use super::round::{Job, Round};
 use super::{Parts, Written};
+use crate::error::{Error, refusal};
+use crate::experiment::Progress;
 use crate::experiment::conduct::Watch;
-use crate::experiment::{Progress, in_order_within};
-use crate::export::{Entries, Error, Layout, RAW, RUNS, raw_header, refusal};
+use crate::folder::{Entries, Layout, RAW, RUNS, raw_header};
+use crate::plan::Job;
+use crate::plan::round::Round;
+use crate::runs::in_order_within;
 use std::ops::Range;
 use std::path::Path;
 use std::sync::{Condvar, Mutex, MutexGuard, PoisonError};

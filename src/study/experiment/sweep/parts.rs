@@ -1,8 +1,9 @@
 //! The folders of the parts of a sweep: all there, all finished, all of the same sweep.
 
-use super::{EXPERIMENT, Plan, Shard};
-use crate::experiment::MODEL_VERSION;
-use crate::export::{Error, Manifest, SHARDS, State, refusal};
+use crate::error::{Error, refusal};
+use crate::folder::{Manifest, SHARDS, State};
+use crate::plan::{EXPERIMENT, Plan, Shard};
+use crate::runs::MODEL_VERSION;
 use folkmoot_base::text::quoted;
 use rayon::prelude::*;
 use std::path::{Path, PathBuf};

@@ -1,10 +1,9 @@
 //! A few runs, to say beforehand how long all of them will take.
 
-use super::Plan;
 use super::bench::worker;
-use crate::experiment::Status;
-use crate::export::Stopwatch;
 use crate::export::sweep;
+use crate::plan::Plan;
+use crate::runs::{Status, Stopwatch};
 use std::sync::atomic::AtomicBool;
 use std::time::Duration;
 

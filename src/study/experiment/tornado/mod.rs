@@ -11,8 +11,8 @@ mod reach;
 
 pub use reach::{Side, moved_together};
 
-use super::{Pool, Run, Worker, in_order};
-use crate::export::Error;
+use crate::error::Error;
+use crate::runs::{Pool, Run, Worker, in_order};
 use folkmoot_base::stats::{self, Paired};
 use folkmoot_model::metrics::{Column, Columns};
 use folkmoot_model::scenario::{Said, Scenario};
@@ -139,7 +139,7 @@ fn live(scenario: &Scenario, request: &Request, stop: &AtomicBool) -> Option<(Va
     let (mut values, mut failed) = (vec![Vec::new(); places.len()], 0);
     for replicate in 0..request.replicates {
         let Run { status, metrics, .. } = worker.run(replicate)?;
-        failed += u64::from(status != super::Status::Ok);
+        failed += u64::from(status != crate::runs::Status::Ok);
         for (values, place) in values.iter_mut().zip(&places) {
             values.push(place.and_then(|place| metrics[place]));
         }

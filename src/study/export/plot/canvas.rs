@@ -4,9 +4,9 @@
 //! plotters rounds every SVG coordinate to a whole unit, which makes curves visibly stepped. So everything is drawn ten times
 //! as large and the view box scales it down.
 
-use super::super::Error;
 use super::stroke::strokes;
 use super::style::{Ink, LEADING, Look, MARGIN, Type, WHITE};
+use crate::error::Error;
 use folkmoot_base::text::{shortened, visible, visible_lines};
 use plotters::coord::Shift;
 use plotters::prelude::{

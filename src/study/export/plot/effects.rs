@@ -16,7 +16,8 @@
 
 use super::canvas::{Canvas, Side, described, height_of, sheet, width_of, wrapped};
 use super::style::{BLUE, GREY, GRID, HEAD, Ink, MARGIN, NAME, NOTE, PALE, RED, STRONG, TEXT, THICK, THIN, WHITE, WIDTH};
-use crate::export::{Effect, Error, Picture};
+use crate::error::Error;
+use crate::export::{Effect, Picture};
 
 /// Height of a row.
 const ROW: f64 = 19.0;

@@ -14,7 +14,8 @@ use super::canvas::{Canvas, Side, width_of};
 use super::labels::shortened;
 use super::style::{BLUE, GREY, Ink, NAME, NOTE, PALE, RED, SMALL, TEXT, THICK, THIN, WHITE};
 use super::{leaf, panel};
-use crate::export::{Beside, Error, Influence, Picture, Ranking};
+use crate::error::Error;
+use crate::export::{Beside, Influence, Picture, Ranking};
 
 /// Inputs that are drawn, and the height of each.
 const MOST: usize = 14;

@@ -1,8 +1,8 @@
 //! Invented values, for tests of the pictures.
 
 use super::Kept;
-use crate::export::series::{Spread, spread};
-use crate::export::{Answer, Finding, known};
+use crate::folder::series::{Spread, spread};
+use crate::folder::{Answer, Finding, known};
 use folkmoot_base::dice::{Dice, Key, Purpose};
 use folkmoot_model::metrics::{Column, Columns, Unit};
 use folkmoot_model::scenario::{Group, PRESETS, Scenario};

@@ -4,7 +4,8 @@
 use super::axis::Frame;
 use super::canvas::{Canvas, described, height_of, sheet, wrapped};
 use super::style::{HEAD, MARGIN, NOTE, QUESTION, WIDTH};
-use crate::export::{Error, Picture};
+use crate::error::Error;
+use crate::export::Picture;
 
 /// Space between two rooms.
 const BETWEEN: f64 = 24.0;

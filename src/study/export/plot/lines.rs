@@ -1,12 +1,12 @@
 //! Several things over time: a line for the mean of each, a band for the middle half of its runs, its name at its end.
 
-use super::super::series::Date;
 use super::axis::{Frame, Scale};
 use super::canvas::Canvas;
 use super::labels::{self, Label};
 use super::over_time::{Ground, last_day};
 use super::panel::NUMBERS;
 use super::style::{Look, OTHERS, THICK, THIN};
+use crate::folder::Date;
 
 /// Cover of a band, which lies on others.
 const COVER: f64 = 0.12;

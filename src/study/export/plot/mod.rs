@@ -53,7 +53,9 @@ pub use story::{Kept, Story};
 
 use self::page::Page;
 use super::survey::Survey;
-use super::{Drawn, Error, Folder, Picture};
+use super::{Drawn, Picture};
+use crate::error::Error;
+use crate::folder::Folder;
 use rayon::ThreadPool;
 use rayon::prelude::*;
 
@@ -118,7 +120,7 @@ fn write(folder: &Folder, name: &str, svg: &str, dots: &[u8]) -> Result<(), Erro
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::export::Counts;
+    use crate::folder::Counts;
 
     #[test]
     fn pictures_are_drawn_of_few_and_many_groups_and_of_no_one_and_many_runs() {

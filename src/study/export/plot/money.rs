@@ -2,7 +2,6 @@
 //!
 //! Amounts that add up lie on each other, most important at the bottom, each with its name and its last amount beside it.
 
-use super::super::series::Date;
 use super::axis::{Frame, Scale};
 use super::canvas::Canvas;
 use super::key::{self, Sign, What};
@@ -13,6 +12,7 @@ use super::page::Page;
 use super::panel::{self, headed};
 use super::style::{BLACK, BLUE, GREEN, Look, ORANGE, RED, SKY, THICK, THIN, WHITE};
 use super::{Story, findings, ribbon};
+use crate::folder::Date;
 
 const SIGNS: [Sign; 3] = [Sign::of(What::Mean), Sign::of(What::Half), Sign::of(What::Most)];
 

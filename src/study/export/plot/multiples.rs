@@ -1,13 +1,13 @@
 //! The same panel for many things: one small ribbon each, all on the same scales.
 
-use super::super::series::Date;
-use super::axis::{Frame, upward};
+use super::axis::{self, Frame, upward};
 use super::canvas::{Canvas, Side};
 use super::labels::shortened;
 use super::over_time::{Ground, last_day, reason};
 use super::panel::{self, NUMBERS};
+use super::ribbon;
 use super::style::{GREY, NAME, NOTE, SMALL, THIN};
-use super::{axis, ribbon};
+use crate::folder::Date;
 
 /// Most things that are drawn.
 pub const MOST: usize = 12;

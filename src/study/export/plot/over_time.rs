@@ -1,8 +1,8 @@
 //! The ground of a panel over time: days or months to the right, values up, and lines cut where they leave it.
 
-use super::super::series::Date;
 use super::axis::{Frame, Scale, along, upward};
 use super::canvas::Canvas;
+use crate::folder::Date;
 
 /// Days from which on months are easier to read, and those of a month.
 const LONG: f64 = 150.0;

@@ -15,7 +15,8 @@ use super::axis::Frame;
 use super::canvas::{Canvas, described, height_of, sheet, wrapped};
 use super::key::{self, Sign};
 use super::style::{HEAD, MARGIN, NOTE, QUESTION, WIDTH};
-use crate::export::{Error, Head};
+use crate::error::Error;
+use crate::export::Head;
 
 /// Space between two rows.
 const BETWEEN: f64 = 20.0;

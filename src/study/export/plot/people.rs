@@ -1,19 +1,16 @@
 //! The fifth picture: how the groups fare, and who leaves.
 
-use super::super::series::Date;
-use super::Story;
 use super::axis::Frame;
 use super::canvas::Canvas;
 use super::cast::foremost;
-use super::findings;
-use super::key;
 use super::multiples::{self, Multiple};
 use super::number::Measure;
 use super::page::Page;
 use super::panel::{self, NUMBERS, headed};
-use super::ribbon;
 use super::spans::{self, Across, Span};
 use super::style::{BLUE, RED};
+use super::{Story, findings, key, ribbon};
+use crate::folder::Date;
 use folkmoot_base::stats::Summary;
 
 /// Height of the panel over time.

@@ -2,8 +2,8 @@
 //!
 //! It is drawn band by band and written as it comes: a whole picture in dots takes more memory than a run.
 
-use super::super::Error;
 use super::canvas::FONTS;
+use crate::error::Error;
 use resvg::tiny_skia::{Pixmap, PremultipliedColorU8, Transform};
 use resvg::usvg::{Options, Tree};
 use std::collections::BTreeSet;

@@ -14,8 +14,9 @@ use super::panel;
 use super::style::{
     BLUE, GAP, GREY, GRID, HEAD, Ink, Look, MARGIN, NOTE, ORANGE, PALE, PANEL, RED, SMALL, THICK, THIN, WHITE, WIDTH,
 };
+use crate::error::Error;
 use crate::export::survey::distinct;
-use crate::export::{Error, Peeled, Picture, Region, Side, Spot};
+use crate::export::{Peeled, Picture, Region, Side, Spot};
 
 /// Height of the panels of a box.
 const PLOT: f64 = 220.0;

@@ -1,11 +1,11 @@
 //! One value over time: its mean, and bands that the runs lie in.
 
-use super::super::series::Date;
 use super::axis::{Frame, Scale};
 use super::canvas::Canvas;
 use super::over_time::{Ground, last_day, reason};
 use super::panel;
 use super::style::{BLUE, COVERS, RED, THICK};
+use crate::folder::Date;
 
 /// Draws a ribbon with its axes, or why there is none. Values above `most`, if any is given, are cut off.
 pub fn draw(canvas: &mut Canvas, frame: Frame, dates: &[Date], most: Option<f64>, why: &str) {

@@ -1,7 +1,8 @@
 //! All that pictures are drawn from, by id. What is not there is drawn as absent.
 
-use super::super::series::{Date, Spread};
-use super::super::{Counts, Finding, Head};
+use super::super::Head;
+use crate::folder::series::Spread;
+use crate::folder::{Counts, Date, Finding};
 use folkmoot_base::stats::Summary;
 use folkmoot_model::metrics::snake_case;
 use folkmoot_model::scenario::Scenario;

@@ -10,7 +10,8 @@ use super::canvas::{Canvas, Side, width_of};
 use super::labels::shortened;
 use super::style::{BLACK, BLUE, NAME, NOTE, ORANGE, SMALL, TEXT, THIN, Type};
 use super::{leaf, panel};
-use crate::export::{Bar, BarEnd, Error, Picture, Ranking};
+use crate::error::Error;
+use crate::export::{Bar, BarEnd, Picture, Ranking};
 
 /// Bars that are drawn, and the height of each.
 const MOST: usize = 12;

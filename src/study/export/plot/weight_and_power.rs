@@ -14,7 +14,8 @@ use super::axis::{Frame, Scale, along, upward};
 use super::canvas::{Canvas, Side, described, height_of, sheet, width_of, wrapped};
 use super::panel::NUMBERS;
 use super::style::{BLUE, GREY, HEAD, MARGIN, NOTE, PANEL, QUESTION, RED, SMALL, THIN, VALUE, WHITE, WIDTH};
-use crate::export::{Dot, Error, Picture};
+use crate::error::Error;
+use crate::export::{Dot, Picture};
 
 /// Edge of the square that the dots are in.
 const EDGE: f64 = 500.0;

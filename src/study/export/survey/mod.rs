@@ -5,8 +5,11 @@ mod lever;
 
 pub use lever::Lever;
 
-use super::{Counts, Date, Error, Head, sweep::Told};
-use crate::experiment::sweep::Plan;
+use super::Head;
+use super::sweep::Told;
+use crate::error::Error;
+use crate::folder::{Counts, Date, Kind};
+use crate::plan::Plan;
 use crate::tables::{Measure, Over, Standing};
 use folkmoot_base::stats::{Sight, Summary};
 use folkmoot_model::scenario::{NONE, UNCHANGED, all_shown};
@@ -197,56 +200,6 @@ impl Seen {
     /// Settings that cannot be told from the best, itself among them.
     pub fn n_best(&self) -> usize {
         self.sights.iter().filter(|sight| sight.best || sight.rivals).count()
-    }
-}
-
-/// Kinds of picture.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kind {
-    /// A cell for each pair of values of two levers.
-    Map,
-    /// Along one lever of numbers.
-    Ribbon,
-    /// The same small panel for each value of a second lever, or for each axis of a sampled design.
-    Multiples,
-    /// A dot and an interval for each setting.
-    Intervals,
-    /// Two metrics against each other.
-    Front,
-    /// What share of runs stays below each value.
-    Ecdf,
-    /// Over time, the same small panel for each setting.
-    Time,
-}
-
-impl Kind {
-    /// All of them, in the order in which they are drawn.
-    pub const ALL: [Kind; 7] = [Kind::Map, Kind::Ribbon, Kind::Multiples, Kind::Intervals, Kind::Front, Kind::Ecdf, Kind::Time];
-
-    /// The word on the command line, and the stem of the file.
-    pub fn word(self) -> &'static str {
-        match self {
-            Kind::Map => "map",
-            Kind::Ribbon => "ribbon",
-            Kind::Multiples => "multiples",
-            Kind::Intervals => "intervals",
-            Kind::Front => "front",
-            Kind::Ecdf => "ecdf",
-            Kind::Time => "time",
-        }
-    }
-
-    /// What its design has to be.
-    pub fn needs(self) -> &'static str {
-        match self {
-            Kind::Map => "two levers whose values are combined",
-            Kind::Ribbon => "one lever of numbers with three values or more",
-            Kind::Multiples => "two levers, one of them of numbers, or a sampled design",
-            Kind::Intervals => "up to 60 settings",
-            Kind::Front => "two to 60 settings, and two metrics with a better side that have values",
-            Kind::Time => "`report_every`, a metric with values at dates, and up to 12 settings; `--by` takes fewer levers",
-            Kind::Ecdf => "up to 8 settings with several runs each, and a metric that is more than yes or no",
-        }
     }
 }
 

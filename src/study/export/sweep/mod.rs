@@ -12,16 +12,12 @@ mod told;
 pub(super) use told::tell;
 pub use told::{Told, read_back};
 
-use super::columns::{OF_SUMMARY, column_names};
-use super::layout;
-use super::series::SERIES;
-use super::{Error, Folder, Layout, RAW, Rows, Stem, csv_cell, raw, summary, table};
-use crate::experiment::Dates;
-use crate::experiment::sweep::{Plan, Point};
+use crate::error::Error;
+use crate::folder::columns::OF_SUMMARY;
+use crate::folder::{Folder, Layout, RAW, Rows, SEED, SERIES, Stem, column_names, csv_cell, layout, raw, summary, table};
+use crate::plan::{Plan, Point};
+use crate::runs::Dates;
 use rayon::ThreadPool;
-
-/// The table of points.
-pub const POINTS: &str = "points.csv";
 
 /// The shape of the rows of a sweep.
 pub fn layout(plan: &Plan) -> Layout {
@@ -35,9 +31,6 @@ pub fn layout(plan: &Plan) -> Layout {
 fn commas(cells: &[String]) -> String {
     cells.iter().map(|cell| format!(",{}", csv_cell(cell))).collect()
 }
-
-/// The column of `points.csv` that says which dice a point has, where worlds have their own.
-pub const SEED: &str = "seed";
 
 /// `points.csv`. With the seed of its world beside it, one `run` gives the rows of a point again.
 pub fn points(plan: &Plan) -> Vec<u8> {

@@ -6,9 +6,10 @@
 
 use super::told::Spread;
 use super::{Ending, csv_cell};
-use crate::export::columns::{OF_SERIES, column_names};
-use crate::export::series::{self, SERIES, spread};
-use crate::export::{Error, Rows};
+use crate::error::Error;
+use crate::folder::columns::OF_SERIES;
+use crate::folder::series::{self, spread};
+use crate::folder::{Rows, SERIES, column_names};
 use rayon::prelude::*;
 use std::io::{BufWriter, Write};
 

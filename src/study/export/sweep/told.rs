@@ -1,11 +1,10 @@
 //! What the rows of a sweep say: of each point, and of each setting of the levers over all worlds.
 
-use crate::experiment::sweep::Plan;
-use crate::export::pooled::{self, Pooled};
-use crate::export::rows::RUNS;
-use crate::export::summary::{self, Answer};
-use crate::export::{Error, Folder, LEVEL, Rows, known, table};
-use crate::tables::{Role, Settings, Values};
+use crate::error::Error;
+use crate::folder::pooled::{self, Pooled};
+use crate::folder::{Answer, Folder, LEVEL, RUNS, Rows, known, summary, table};
+use crate::plan::{Plan, Role};
+use crate::tables::{Settings, Values};
 use folkmoot_base::stats::{Kind, Sight, Summary, of_means, sights};
 use folkmoot_model::metrics::Column;
 use rayon::ThreadPool;

@@ -20,8 +20,9 @@ use super::canvas::Canvas;
 use super::key::{Sign, What};
 use super::number::Measure;
 use super::page::{self, Page};
-use crate::export::Error;
-use crate::export::survey::{Kind, Seen, Survey};
+use crate::error::Error;
+use crate::export::survey::{Seen, Survey};
+use crate::folder::Kind;
 use folkmoot_base::text::capital;
 use folkmoot_model::metrics::{Better, Unit};
 

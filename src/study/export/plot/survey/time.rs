@@ -1,11 +1,11 @@
 //! How metrics go over time, a small ribbon for each setting.
 
 use super::{Page, better, finding, heading, measure, signs};
-use crate::export::Date;
 use crate::export::plot::key::What;
 use crate::export::plot::multiples::{self, Multiple};
 use crate::export::plot::panel;
 use crate::export::survey::{Seen, Survey};
+use crate::folder::Date;
 
 /// Its page; `None` without a series, or with more settings than can be told apart.
 pub fn page(survey: &Survey) -> Option<Page<'_>> {

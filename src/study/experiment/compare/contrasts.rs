@@ -1,0 +1,47 @@
+//! Rule sets under the same dice, metric by metric: the table that `compare --out` writes, and `run` of a scenario that names the
+//! rule which its question is about.
+
+use super::Comparison;
+use crate::error::Error;
+use crate::export::answers::paired;
+use crate::folder::{Folder, WITHOUT, cell, columns, table};
+use folkmoot_base::stats::{Interval, Method, Paired};
+
+/// The table, a row per pair and metric; `labels` are the names of the rule sets.
+pub fn contrasts(verdict: &Comparison, labels: &[&str]) -> Vec<u8> {
+    let rows = verdict.pairs.iter().flat_map(|pair| {
+        pair.contrasts.iter().map(move |contrast| {
+            let standing = &verdict.standings[contrast.metric];
+            let mut row = pair.of.map(|which| labels[which].to_owned()).to_vec();
+            row.extend([standing.metric.id.clone(), columns::unit(standing.metric.unit).to_owned()]);
+            let [difference, probable] = paired(contrast.paired, contrast.p_holm);
+            let interval = contrast.paired.and_then(|paired| paired.interval);
+            row.extend(difference);
+            row.push(interval.map_or_else(String::new, |interval| interval.method.name().to_owned()));
+            row.extend(probable);
+            row.push(cell(standing.best.get(pair.of[1]).copied()));
+            row
+        })
+    });
+    table::csv(std::iter::once(columns::column_names(columns::OF_WITHOUT).collect()).chain(rows))
+}
+
+/// Reads what a finished folder says of its rule: metrics that have a value with and without it, by id.
+///
+/// # Errors
+/// When the table is not there or is no such table.
+pub fn differences(folder: &Folder) -> Result<Vec<(String, Paired)>, Error> {
+    let mut found = Vec::new();
+    let take = |row: &csv::StringRecord| found.extend(read_paired(row).map(|paired| (row[2].to_owned(), paired)));
+    table::each_row(&folder.path().join(WITHOUT), take)?;
+    Ok(found)
+}
+
+/// What a row says; `None` where no run has a value under both.
+fn read_paired(row: &csv::StringRecord) -> Option<Paired> {
+    let number = |place: usize| row.get(place)?.parse::<f64>().ok();
+    let method = Method::ALL.into_iter().find(|method| row.get(10) == Some(method.name()));
+    let interval = method.and_then(|method| Some(Interval { low: number(8)?, high: number(9)?, method }));
+    let (n, a, b, difference) = (row.get(4)?.parse().ok()?, number(5)?, number(6)?, number(7)?);
+    Some(Paired { n, a, b, difference, error: None, interval, p: number(12), variance_ratio: number(11) })
+}

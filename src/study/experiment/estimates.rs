@@ -1,0 +1,53 @@
+//! `sensitivity.csv`: every estimate of what an outcome depends on, one a row.
+
+use super::sensitivity::Answer;
+use super::tornado::Tornado;
+use crate::folder::{cell, table};
+use folkmoot_model::scenario::Said;
+
+/// Columns.
+const HEADER: [&str; 9] = ["metric", "input", "measure", "estimate", "low", "high", "method", "n", "at"];
+
+/// The table, one estimate a row.
+///
+/// | column | what it holds |
+/// |---|---|
+/// | `metric` | id of the metric |
+/// | `input` | path of the input; empty for what concerns the dice |
+/// | `measure` | `mu_star`, `mu`, `sigma` (Morris: mean size, mean and spread of the elementary effects, in units of the metric over the whole range of the input); `total_order`, `first_order` (Sobol': share of the variance, with the other inputs and alone); `pawn` (mean distance between the distribution of the metric in a slice of the input and everywhere, 0 to 1), `prcc` (partial rank correlation, the other inputs held, -1 to 1), `prcc_together` (the same of an input that moves together with others, which are not held: it is that of all of them); `floor`, `prcc_floor` (what `mu_star`, `total_order`, `pawn` or the size of `prcc` goes beyond for no input without influence, in 19 of 20 studies); `dice_share` (share of the variance of single runs that the dice make); `noise_share` (share of the variance between the means of rows that the dice have left there) |
+/// | `estimate` | its value; shares 0 to 1, never clipped |
+/// | `low`, `high` | 95 % interval; empty for a floor, and where there are too few rows |
+/// | `method` | how interval or floor was made: `bootstrap` (quantiles of 1000 resamples of walks, blocks or rows), `bootstrap_sd` (1.96 standard deviations of them), `pairs` (differences between replicates under the same dice), `shuffles` (1000 random orders), `moments` (sums of squares, without an interval) |
+/// | `n` | walks, blocks or rows with values, on which it rests |
+/// | `at` | values of the axes that stay; empty where none varies besides |
+pub fn sensitivity(answer: &Answer) -> Vec<u8> {
+    let rows = answer.findings.iter().flat_map(|finding| {
+        finding.estimates.iter().map(|estimate| {
+            let input = estimate.input.map_or_else(String::new, |input| answer.inputs[input].path.clone());
+            let (low, high) = estimate.interval.unzip();
+            let numbers = [Some(estimate.value), low, high].map(cell);
+            let [value, low, high] = numbers;
+            let method = estimate.how.name().to_owned();
+            let (metric, measure) = (finding.metric.id.clone(), estimate.measure.name().to_owned());
+            [metric, input, measure, value, low, high, method, estimate.n.to_string(), finding.at.clone()]
+        })
+    });
+    table::csv(std::iter::once(HEADER.map(str::to_owned)).chain(rows))
+}
+
+/// The table of a tornado, with the same columns: `input` (the path of the number); `measure` (`half`, `double`); `estimate` (mean paired
+/// difference to the scenario as it is, in units of the metric), `low`, `high` (95 %), `method` (`t`); `n` (pairs of runs); `at` (the
+/// number that stood there).
+pub fn tornado(tornado: &Tornado, assumptions: &[Said]) -> Vec<u8> {
+    let rows = tornado.outcomes.iter().flat_map(|outcome| {
+        let ends = outcome.bars.iter().flat_map(|bar| bar.ends.iter().map(move |end| (bar.assumption, end)));
+        ends.map(|(assumption, end)| {
+            let (metric, input) = (outcome.metric.id.clone(), assumptions[assumption].path.clone());
+            let (low, high) = end.paired.interval.map(|interval| (interval.low, interval.high)).unzip();
+            let [value, low, high] = [Some(end.paired.difference), low, high].map(cell);
+            let method = end.paired.interval.map_or_else(String::new, |interval| interval.method.name().to_owned());
+            [metric, input, end.side.name().to_owned(), value, low, high, method, end.paired.n.to_string(), end.to.clone()]
+        })
+    });
+    table::csv(std::iter::once(HEADER.map(str::to_owned)).chain(rows))
+}

@@ -1,0 +1,339 @@
+//! Who may write where. A folder with results is never overwritten unasked, a folder with anything else never at all, and
+//! no two processes ever write into one.
+//!
+//! ```text
+//!              | nothing | complete, same scenario | not complete, same | another scenario | not ours
+//!   start      | start   | refused                 | refused            | refused          | refused
+//!   --resume   | start   | done, or go on          | go on              | refused          | refused
+//!   --force    | start   | start over              | start over         | start over       | refused
+//! ```
+//!
+//! To start over is to write down what is run first: old results go when that is on the disk, and only what is [`super::ours`].
+//! The folder itself may be a link to another, which is then somebody's wish; no link inside is followed.
+
+use super::earlier::EARLIER;
+use super::manifest::{MANIFEST, Manifest, State};
+use super::ours::{self, DERIVED, Hashes, OTHERS};
+use super::{KEPT, SUMMARY, WITHOUT, atomic, rows};
+use crate::error::{Error, refusal};
+use crate::runs::{Identity, MODEL_VERSION, identity};
+use std::fs::{self, File, TryLockError};
+use std::path::{Path, PathBuf};
+use std::sync::{Mutex, PoisonError};
+use std::time::Duration;
+
+/// What to do about results that are there already.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Mode {
+    /// Refuse.
+    Fresh,
+    /// Go on where they end.
+    Resume,
+    /// Remove them.
+    Force,
+}
+
+/// What a claimed folder holds.
+pub enum Claim {
+    /// Nothing of use.
+    Start(Folder),
+    /// A beginning; its manifest.
+    Continue(Folder, Manifest),
+    /// All that was asked for; its manifest.
+    Done(Folder, Manifest),
+}
+
+/// A folder that this process alone may write into, until it is dropped.
+pub struct Folder {
+    path: PathBuf,
+    lock: File,
+    /// Results to be replaced.
+    before: Option<Manifest>,
+    /// Hashes that are known already, by file.
+    hashes: Mutex<Hashes>,
+}
+
+/// The file that is locked.
+const LOCK: &str = ".lock";
+
+/// Where the parts of a cluster job have folders of their own.
+pub const SHARDS: &str = "shards";
+
+/// How often somebody who writes a few files asks for a folder in which another process may do the same, and how long apart.
+pub(super) const PATIENCE: u32 = 100;
+const PAUSE: Duration = Duration::from_millis(50);
+
+impl Folder {
+    /// Claims the folder at `path` for `replicates` replicates of a scenario; makes it if it is not there.
+    ///
+    /// # Errors
+    /// As the table of the module says, when another process holds it, and when the disk refuses.
+    pub fn claim(path: &Path, mode: Mode, identity: &Identity, replicates: u64) -> Result<Claim, Error> {
+        let (folder, manifest) = Folder::open(path, mode)?;
+        let Some(manifest) = manifest else { return Ok(Claim::Start(folder)) };
+        refuse_others(path, &manifest, identity, replicates)?;
+        if manifest.status == State::Complete && manifest.runs.total() == replicates && !manifest.is_to_go_on() {
+            folder.refuse_changed(!manifest.changed(path, &[rows::RUNS, SUMMARY, WITHOUT])?.is_empty())?;
+            return Ok(Claim::Done(folder, manifest));
+        }
+        // Finished results are made anew; pictures that somebody took away are not missed.
+        let written: Vec<&str> = ours::results(false).filter(|name| !name.starts_with("plots/")).collect();
+        folder.refuse_changed(manifest.status == State::Complete && !manifest.changed(path, &written)?.is_empty())?;
+        folder.remove_derived(&manifest)?;
+        Ok(Claim::Continue(folder, manifest))
+    }
+
+    /// Claims the folder at `path` whatever results it holds; makes it if it is not there. Gives the manifest of the results to
+    /// go on with, if there are any.
+    ///
+    /// # Errors
+    /// When it holds results and the mode is [`Mode::Fresh`], when it holds anything else, when another process holds it, and
+    /// when the disk refuses.
+    pub fn open(path: &Path, mode: Mode) -> Result<(Folder, Option<Manifest>), Error> {
+        refuse_strangers(path)?;
+        fs::create_dir_all(path).map_err(Error::io("make the folder", path))?;
+        let mut folder = Folder::held(path, 0)?;
+        // Another process may have come and gone before the lock.
+        refuse_strangers(path)?;
+        let Some(manifest) = Manifest::read(path)? else { return Ok((folder, None)) };
+        match mode {
+            Mode::Fresh => Err(refuse_used(path, &manifest)),
+            Mode::Resume => Ok((folder, Some(manifest))),
+            Mode::Force => {
+                folder.before = Some(manifest);
+                Ok((folder, None))
+            }
+        }
+    }
+
+    /// The folder as soon as nobody else holds it, asked for so many times more.
+    pub(super) fn held(path: &Path, patience: u32) -> Result<Folder, Error> {
+        Ok(Folder { lock: lock(path, patience)?, path: path.to_owned(), before: None, hashes: Mutex::default() })
+    }
+
+    /// Begins new results: writes down what they are made of and that they are ours, and then removes what there was. Files of
+    /// somebody else that are in the way get other names, which are given.
+    ///
+    /// # Errors
+    /// When the disk refuses. What there was is still there if it did not take the new files.
+    pub fn begin(&self, manifest: &Manifest, inputs: &[(&str, &[u8])]) -> Result<Vec<PathBuf>, Error> {
+        let text = manifest.text();
+        let mut ready = atomic::Ready::default();
+        for (name, bytes) in inputs.iter().chain([&(MANIFEST, text.as_bytes())]) {
+            let path = self.path.join(name);
+            ready.add(&path, atomic::writing(&path, bytes))?;
+        }
+        let mut aside = Vec::new();
+        for name in ours::names().filter(|name| *name != MANIFEST) {
+            let path = self.path.join(name);
+            let input = inputs.iter().find(|(input, _)| *input == name).map(|(_, bytes)| *bytes);
+            let is_needed = || ours::results(manifest.sweep.is_some()).any(|result| result == name);
+            match input {
+                // What is an input is replaced by it in the end, so that one of the two is always there.
+                Some(bytes) if self.may_go(name) || fs::read(&path).is_ok_and(|there| there == bytes) => {}
+                None if self.may_go(name) => atomic::remove(&path)?,
+                _ if is_needed() && !ours::is_beyond_link(&self.path, name) => aside.push(atomic::set_aside(&path)?),
+                _ => {}
+            }
+        }
+        // The folder of plots stays if somebody else's files are in it.
+        let _ = fs::remove_dir(self.path.join("plots"));
+        ready.place().map(|()| aside)
+    }
+
+    /// Where it is.
+    pub fn path(&self) -> &Path {
+        &self.path
+    }
+
+    /// Whether nothing is lost with a file that is to be replaced.
+    fn may_go(&self, name: &str) -> bool {
+        let is_there = fs::symlink_metadata(self.path.join(name)).is_ok();
+        let is_ours = |before: &Manifest| OTHERS.contains(&name) || ours::is_ours(&self.path, before, name);
+        !is_there || self.before.as_ref().is_none_or(is_ours)
+    }
+
+    /// Replaces a file of the folder.
+    ///
+    /// # Errors
+    /// When the disk refuses; the old file is then still there.
+    ///
+    /// # Panics
+    /// For a name that is not listed: `--force` would leave it behind and the hash would not cover it.
+    pub fn write(&self, name: &str, bytes: &[u8]) -> Result<(), Error> {
+        self.fill(name, atomic::writing(&self.path.join(name), bytes))
+    }
+
+    /// Replaces a file of the folder with what `write` puts into it.
+    ///
+    /// # Errors
+    /// When the disk refuses; the old file is then still there.
+    ///
+    /// # Panics
+    /// As [`Folder::write`].
+    pub fn fill(&self, name: &str, write: impl FnOnce(&mut File) -> Result<(), Error>) -> Result<(), Error> {
+        assert!(ours::listed(name), "`{name}` is not among the files of a result folder");
+        atomic::fill(&ours::place(&self.path, name)?, write)
+    }
+
+    /// Removes a file of the folder; one that is not there is removed already.
+    ///
+    /// # Errors
+    /// When the disk refuses.
+    pub fn remove(&self, name: &str) -> Result<(), Error> {
+        assert!(ours::listed(name), "`{name}` is not among the files of a result folder");
+        if ours::is_beyond_link(&self.path, name) { Ok(()) } else { atomic::remove(&self.path.join(name)) }
+    }
+
+    /// The hashes of the files that the results of a sweep consist of, or runs of one scenario.
+    ///
+    /// # Errors
+    /// When a file cannot be read.
+    pub fn hashes(&self, of_sweep: bool) -> Result<Hashes, Error> {
+        ours::hashes(&self.path, ours::results(of_sweep), &self.hashes.lock().unwrap_or_else(PoisonError::into_inner))
+    }
+
+    /// Takes the hash of the table of runs, which nobody may write any more, while others make something of it.
+    ///
+    /// # Errors
+    /// When it cannot be read.
+    pub fn hash_runs(&self) -> Result<(), Error> {
+        let path = self.path.join(rows::RUNS);
+        let hash = identity::sha256_of(&path).map_err(Error::io("read", &path))?;
+        self.hashes.lock().unwrap_or_else(PoisonError::into_inner).insert(rows::RUNS.to_owned(), hash);
+        Ok(())
+    }
+
+    /// Removes the sidecar, and the rows of an extended sweep, once nothing depends on it.
+    ///
+    /// # Errors
+    /// When the disk refuses.
+    pub fn remove_sidecar(&self) -> Result<(), Error> {
+        [rows::SIDECAR, rows::BLOCKS, KEPT, EARLIER].iter().try_for_each(|name| atomic::remove(&self.path.join(name)))
+    }
+
+    /// Removes what was made from the results of a manifest, which are about to change.
+    ///
+    /// # Errors
+    /// When the disk refuses.
+    pub fn remove_derived(&self, before: &Manifest) -> Result<(), Error> {
+        DERIVED.iter().filter(|name| ours::is_ours(&self.path, before, name)).try_for_each(|name| self.remove(name))
+    }
+
+    /// Refuses to build upon files if they were changed.
+    ///
+    /// # Errors
+    /// If they were.
+    pub fn refuse_changed(&self, changed: bool) -> Result<(), Error> {
+        if !changed {
+            return Ok(());
+        }
+        let hint = "`--force` replaces the results, `--out DIR` writes elsewhere";
+        Err(refusal(&self.path, "files that were changed since", "results as they were written", hint))
+    }
+}
+
+impl Drop for Folder {
+    fn drop(&mut self) {
+        // Removed while still locked: see `lock`. A lock file that stays behind does no harm.
+        let _ = fs::remove_file(self.path.join(LOCK));
+        let _ = self.lock.unlock();
+    }
+}
+
+/// Locks the folder, or refuses when it was asked for so many times more.
+fn lock(folder: &Path, mut patience: u32) -> Result<File, Error> {
+    let path = folder.join(LOCK);
+    loop {
+        let file = atomic::open(&path).map_err(|error| match error {
+            Error::Io { source, .. } => Error::io("lock", folder)(source),
+            error => error,
+        })?;
+        match file.try_lock() {
+            Ok(()) => {}
+            Err(TryLockError::WouldBlock) if patience > 0 => {
+                patience -= 1;
+                std::thread::sleep(PAUSE);
+                continue;
+            }
+            Err(TryLockError::WouldBlock) => {
+                let hint = "wait for it to end, or `--out DIR` writes elsewhere";
+                return Err(refusal(folder, "another process that writes into it", "a folder for this process alone", hint));
+            }
+            Err(TryLockError::Error(source)) => return Err(Error::io("lock", folder)(source)),
+        }
+        // The holder before may have removed the file between our opening and our locking it: then it is nobody's.
+        if is_still_at(&file, &path) {
+            return Ok(file);
+        }
+    }
+}
+
+#[cfg(unix)]
+fn is_still_at(file: &File, path: &Path) -> bool {
+    use std::os::unix::fs::MetadataExt;
+    let inode = |meta: fs::Metadata| (meta.dev(), meta.ino());
+    file.metadata().map(inode).ok() == fs::symlink_metadata(path).map(inode).ok()
+}
+
+#[cfg(not(unix))]
+fn is_still_at(_file: &File, path: &Path) -> bool {
+    path.exists()
+}
+
+/// Refuses what is no folder, and a folder with files but without a manifest of ours.
+fn refuse_strangers(path: &Path) -> Result<(), Error> {
+    if !path.exists() {
+        return Ok(());
+    }
+    let hint = "`--out DIR` writes elsewhere; nothing there was touched";
+    let expected = "a new or empty folder, or one with results of ours";
+    if !path.is_dir() {
+        return Err(refusal(path, "a file", expected, hint));
+    }
+    let mut names = Vec::new();
+    for entry in fs::read_dir(path).map_err(Error::io("read the folder", path))? {
+        let entry = entry.map_err(Error::io("read the folder", path))?;
+        names.push(entry.file_name().to_string_lossy().into_owned());
+    }
+    names.sort();
+    let strange = names.iter().find(|name| ![LOCK, SHARDS].contains(&name.as_str()) && !atomic::is_temporary(name));
+    match strange {
+        Some(name) if Manifest::read(path)?.is_none() => {
+            Err(refusal(path, format!("`{name}` and no manifest of ours"), expected, hint))
+        }
+        _ => Ok(()),
+    }
+}
+
+fn refuse_used(path: &Path, manifest: &Manifest) -> Error {
+    let found = match manifest.status {
+        State::Running => format!("an unfinished run of `{}`", manifest.name),
+        status => format!("{} of {} runs of `{}` ({})", manifest.runs.total(), manifest.asked(), manifest.name, status.word()),
+    };
+    let hint = "`--resume` goes on with them, `--force` replaces them, `--out DIR` writes elsewhere";
+    refusal(path, found, "a new or empty folder", hint)
+}
+
+/// Refuses to go on with what is not a beginning of the results asked for.
+fn refuse_others(path: &Path, manifest: &Manifest, identity: &Identity, replicates: u64) -> Result<(), Error> {
+    let elsewhere = "`--force` replaces the results, `--out DIR` writes elsewhere";
+    if manifest.scenario_hash != identity.scenario {
+        let found = format!("results of another scenario or seed (point {}, seed {})", manifest.point, manifest.seed);
+        return Err(refusal(path, found, format!("results of this one (point {})", identity.point), elsewhere));
+    }
+    if manifest.model_version != MODEL_VERSION {
+        let found = format!("results of model version {}", manifest.model_version);
+        return Err(refusal(path, found, format!("version {MODEL_VERSION}"), elsewhere));
+    }
+    refuse_more(path, manifest.runs.total(), replicates)
+}
+
+/// Refuses to go on with more runs than are asked for.
+pub fn refuse_more(path: &Path, there: u64, replicates: u64) -> Result<(), Error> {
+    if there <= replicates {
+        return Ok(());
+    }
+    let hint = format!("`--replicates {there}` or more starts again and ends with these and more, `--force` replaces them");
+    Err(refusal(path, format!("{there} runs"), format!("at most {replicates}, as asked for"), hint))
+}

@@ -1,0 +1,137 @@
+//! The binary sidecar of a run under way: records of fixed length, one per run, each with its own checksum.
+//!
+//! ```text
+//!   "folkmoot" | n_values || point | replicate | status | value ... value | check || ...
+//! ```
+//!
+//! Every field is 8 bytes, little end first. A value that is absent is a NaN; no kept value ever is one.
+
+use crate::runs::{Run, Status};
+use folkmoot_base::dice::Key;
+use std::io::{self, Read};
+
+const MAGIC: [u8; 8] = *b"folkmoot";
+
+/// Fields of a record before its values.
+pub const HEAD: usize = 3;
+
+/// Bytes before the first record.
+pub const HEADER_LEN: u64 = 16;
+
+/// The head of a sidecar whose records hold `n_values` values.
+pub fn header(n_values: usize) -> [u8; HEADER_LEN as usize] {
+    let mut bytes = [0; HEADER_LEN as usize];
+    bytes[..8].copy_from_slice(&MAGIC);
+    bytes[8..].copy_from_slice(&(n_values as u64).to_le_bytes());
+    bytes
+}
+
+/// Bytes of a record of `n_values` values.
+pub fn record_len(n_values: usize) -> usize {
+    8 * (HEAD + n_values + 1)
+}
+
+/// The fields of a run's record.
+pub fn fields(run: &Run) -> Vec<u64> {
+    let status = Status::ALL.iter().position(|&status| status == run.status).expect("every status is listed");
+    let values = run.metrics.iter().chain(&run.series).map(|value| value.unwrap_or(f64::NAN).to_bits());
+    [run.point as u64, run.replicate, status as u64].into_iter().chain(values).collect()
+}
+
+/// Appends words and their checksum to bytes, little end first.
+pub fn sealed(words: &[u64], bytes: &mut Vec<u8>) {
+    let start = bytes.len();
+    bytes.resize(start + 8 * words.len(), 0);
+    let (places, _) = bytes[start..].as_chunks_mut::<8>();
+    places.iter_mut().zip(words).for_each(|(place, word)| *place = word.to_le_bytes());
+    bytes.extend(check(words).to_le_bytes());
+}
+
+/// The words of bytes.
+pub fn words(bytes: &[u8]) -> impl Iterator<Item = u64> {
+    bytes.as_chunks::<8>().0.iter().map(|word| u64::from_le_bytes(*word))
+}
+
+/// The words before their checksum; `None` if they are torn.
+pub fn whole(words: &[u64]) -> Option<&[u64]> {
+    let (end, body) = words.split_last()?;
+    (*end == check(body)).then_some(body)
+}
+
+/// The run of the fields of a record, without its values.
+pub fn head_of(fields: &[u64]) -> Option<Run> {
+    let status = *Status::ALL.get(usize::try_from(*fields.get(2)?).ok()?)?;
+    let point = usize::try_from(fields[0]).ok()?;
+    Some(Run { point, replicate: fields[1], status, metrics: Vec::new(), series: Vec::new(), note: String::new() })
+}
+
+/// The run of the fields of a record without its checksum.
+pub fn run_of(fields: &[u64], n_metrics: usize) -> Option<Run> {
+    let head = head_of(fields)?;
+    let known = |bits: &u64| Some(f64::from_bits(*bits)).filter(|value| !value.is_nan());
+    let mut metrics: Vec<Option<f64>> = fields[HEAD..].iter().map(known).collect();
+    let series = metrics.split_off(n_metrics.min(metrics.len()));
+    Some(Run { metrics, series, ..head })
+}
+
+/// Fills the buffer; `false` at the end of the file.
+pub fn read_whole(file: &mut impl Read, buffer: &mut [u8]) -> io::Result<bool> {
+    match file.read_exact(buffer) {
+        Err(error) if error.kind() == io::ErrorKind::UnexpectedEof => Ok(false),
+        read => read.map(|()| true),
+    }
+}
+
+/// The checksum of words: four at a time, because each has to wait for the one before.
+fn check(words: &[u64]) -> u64 {
+    let (fours, rest) = words.as_chunks::<4>();
+    let mut lanes = [Key(1), Key(2), Key(3), Key(4)];
+    for four in fours {
+        lanes.iter_mut().zip(four).for_each(|(lane, word)| *lane = lane.nth(*word));
+    }
+    let lanes = lanes.iter().map(|lane| lane.0);
+    lanes.chain(rest.iter().copied()).fold(Key::NONE, Key::nth).0
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Reads a record back; `None` if it is torn.
+    fn decode(record: &[u8], n_metrics: usize) -> Option<Run> {
+        run_of(whole(&words(record).collect::<Vec<u64>>())?, n_metrics)
+    }
+
+    fn encode(run: &Run) -> Vec<u8> {
+        let mut record = Vec::new();
+        sealed(&fields(run), &mut record);
+        record
+    }
+
+    fn run() -> Run {
+        let (metrics, series) = (vec![Some(1.5), None], vec![Some(-2.0), None, Some(0.1)]);
+        Run { point: 2, replicate: 9, status: Status::NonFinite, metrics, series, note: String::new() }
+    }
+
+    #[test]
+    fn a_run_reads_back_as_itself() {
+        let record = encode(&run());
+        assert_eq!(record.len(), record_len(5));
+        assert_eq!(decode(&record, 2), Some(run()));
+        let values: Vec<f64> = words(&record).skip(HEAD).map(f64::from_bits).collect();
+        assert!(values.len() == 6 && values[1].is_nan() && (values[4] - 0.1).abs() < 1e-12);
+    }
+
+    #[test]
+    fn a_torn_or_strange_record_is_none() {
+        let record = encode(&run());
+        for len in 0..record.len() {
+            assert_eq!(decode(&record[..len], 2), None);
+        }
+        for place in 0..record.len() {
+            let mut flipped = record.clone();
+            flipped[place] ^= 1;
+            assert_eq!(decode(&flipped, 2), None, "byte {place}");
+        }
+    }
+}

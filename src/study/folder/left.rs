@@ -1,0 +1,97 @@
+//! Tables and pictures that somebody asked for: made from results afterwards and left beside them, or alone in a folder.
+//!
+//! What is there and not as we wrote it gets another name. Beside results their manifest says how we wrote it; elsewhere a list of
+//! hashes does, as `sha256sum` writes it.
+
+use super::atomic;
+use super::claim::{Folder, PATIENCE};
+use super::manifest::{MANIFEST, Manifest};
+use super::ours::{self, Hashes};
+use crate::error::{Error, refusal};
+use crate::runs::identity;
+use std::fs;
+use std::path::{Path, PathBuf};
+
+/// The list of hashes in folders without a manifest.
+pub const WRITTEN: &str = ".written";
+
+/// What became of files.
+#[derive(Default)]
+pub struct Left {
+    /// Those that were written.
+    pub written: Vec<PathBuf>,
+    /// Those that had been there and were to stay.
+    pub kept: Vec<PathBuf>,
+    /// New names of files that somebody else had put in their places.
+    pub aside: Vec<PathBuf>,
+}
+
+/// Leaves files in a folder, which is made, all of them or none; an empty one takes away what lies under its name. What is there
+/// already stays unless `force` says otherwise.
+///
+/// # Errors
+/// When another process holds the folder for long, and when the disk refuses; the old files are then still there.
+///
+/// # Panics
+/// For a name that is not listed, beside results: `--force` would leave it behind.
+pub fn leave(path: &Path, files: &[(impl AsRef<str>, Vec<u8>)], force: bool) -> Result<Left, Error> {
+    fs::create_dir_all(path).map_err(Error::io("make the folder", path))?;
+    let _folder = Folder::held(path, PATIENCE)?;
+    let mut manifest = Manifest::read(path)?;
+    let mut alone = written(path);
+    let (mut left, mut ready) = (Left::default(), atomic::Ready::default());
+    let (mut gone, mut others) = (Vec::new(), Vec::new());
+    for (name, bytes) in files {
+        let name = name.as_ref();
+        assert!(manifest.is_none() || ours::listed(name), "`{name}` is not among the files of a result folder");
+        let place = ours::place(path, name)?;
+        let is_there = fs::symlink_metadata(&place).is_ok();
+        if is_there && !force {
+            left.kept.push(place);
+            continue;
+        }
+        let is_ours = match &manifest {
+            Some(manifest) => ours::is_ours(path, manifest, name),
+            None => ours::is_as_written(&place, alone.get(name)),
+        };
+        if bytes.is_empty() {
+            gone.extend(Some(place).filter(|_| is_ours));
+            continue;
+        }
+        ready.add(&place, atomic::writing(&place, bytes))?;
+        if is_there && !is_ours {
+            others.push(place.clone());
+        }
+        let known = manifest.as_mut().map_or(Some(&mut alone), |manifest| manifest.files.as_mut());
+        known.into_iter().for_each(|known| drop(known.insert(name.to_owned(), identity::sha256(bytes))));
+        left.written.push(place);
+    }
+    let known = match &manifest {
+        Some(manifest) => manifest.files.as_ref().map(|_| (MANIFEST, manifest.text())),
+        None => Some((WRITTEN, ours::list(&alone))),
+    };
+    if let Some((name, text)) = known.filter(|_| !left.written.is_empty()) {
+        let place = path.join(name);
+        ready.add(&place, atomic::writing(&place, text.as_bytes()))?;
+    }
+    left.aside = others.iter().map(|other| atomic::set_aside(other)).collect::<Result<_, Error>>()?;
+    ready.place()?;
+    gone.iter().try_for_each(|place| atomic::remove(place)).map(|()| left)
+}
+
+/// The hashes of what we wrote into a folder without a manifest; where nobody says, nothing there is ours.
+fn written(folder: &Path) -> Hashes {
+    let text = fs::read_to_string(folder.join(WRITTEN)).unwrap_or_default();
+    let lines = text.lines().filter_map(|line| line.split_once("  "));
+    lines.map(|(hash, name)| (name.to_owned(), hash.to_owned())).collect()
+}
+
+/// Refuses a folder with results as the place of tables that are no part of them.
+///
+/// # Errors
+/// When it is one, and when its manifest cannot be read.
+pub fn refuse_results(folder: &Path) -> Result<(), Error> {
+    let Some(manifest) = Manifest::read(folder)? else { return Ok(()) };
+    let found = format!("results of `{}`", manifest.name);
+    Err(refusal(folder, found, "a folder for these tables alone", "`--out DIR` writes elsewhere"))
+}

@@ -1,0 +1,369 @@
+//! `manifest.json`: what ran, from what, how far it is, and the hash of everything else in the folder.
+
+use super::columns::TIMING;
+use super::ours::{self, Hashes};
+use super::{Folder, atomic};
+use crate::error::{Error, refusal};
+use crate::runs::{Identity, MODEL_VERSION, Status, clock, identity};
+use folkmoot_model::scenario::Scenario;
+use serde::{Deserialize, Serialize, Serializer};
+use std::io::ErrorKind;
+use std::path::Path;
+use std::sync::OnceLock;
+
+/// The file's name.
+pub const MANIFEST: &str = "manifest.json";
+
+/// Who says so in a manifest of ours.
+const MADE_BY: &str = "folkmoot";
+
+/// The largest integer that every JSON reader keeps exact.
+const EXACT: u64 = 1 << 53;
+
+/// From which commit, by which compiler and for which machine the program is built.
+pub struct Build {
+    /// The commit, or `unknown`.
+    pub commit: &'static str,
+    /// The compiler's name and version.
+    pub rustc: &'static str,
+    /// The machine.
+    pub target: &'static str,
+}
+
+/// Said once by the program, which alone is built again with every commit; whoever uses the library without it leaves this unknown.
+pub static BUILD: OnceLock<Build> = OnceLock::new();
+
+/// How far a result folder, or a part of it, is.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum State {
+    /// Under way, or ended without a word.
+    Running,
+    /// All there.
+    Complete,
+    /// Stopped by a person; can be taken up again.
+    Interrupted,
+    /// Stopped by the machine; can be taken up again.
+    Failed,
+}
+
+impl State {
+    /// The word in files.
+    pub fn word(self) -> &'static str {
+        match self {
+            State::Running => "running",
+            State::Complete => "complete",
+            State::Interrupted => "interrupted",
+            State::Failed => "failed",
+        }
+    }
+}
+
+/// Runs by status.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Counts {
+    /// Runs that reached the horizon.
+    pub ok: u64,
+    /// Runs that broke an invariant.
+    pub panicked: u64,
+    /// Runs with a value that is not finite.
+    pub non_finite: u64,
+    /// Runs that took longer than they were given.
+    #[serde(default)]
+    pub timed_out: u64,
+    /// Runs that asked for more than one may take.
+    #[serde(default)]
+    pub too_large: u64,
+}
+
+impl Counts {
+    /// Counts one more.
+    pub fn add(&mut self, status: Status) {
+        match status {
+            Status::Ok => self.ok += 1,
+            Status::Panicked => self.panicked += 1,
+            Status::NonFinite => self.non_finite += 1,
+            Status::TimedOut => self.timed_out += 1,
+            Status::TooLarge => self.too_large += 1,
+        }
+    }
+
+    /// Runs that left no values.
+    pub fn failed(&self) -> u64 {
+        self.panicked + self.non_finite + self.timed_out + self.too_large
+    }
+
+    /// All runs.
+    pub fn total(&self) -> u64 {
+        self.ok + self.failed()
+    }
+}
+
+/// One start, or one resumption.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Part {
+    /// When it began, UTC.
+    pub started: String,
+    /// How it ended; `running` if it never said.
+    pub status: State,
+    /// How long it took, seconds.
+    pub wall_seconds: f64,
+    /// Threads used.
+    pub threads: usize,
+    /// Runs that were there before.
+    pub from: u64,
+    /// Runs that it added.
+    pub runs: u64,
+}
+
+/// What a manifest says of a sweep.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SweepNote {
+    /// Points.
+    pub points: u64,
+    /// Runs at most.
+    pub runs: u64,
+    /// `I/N` for the part of a cluster job; `None` for the whole.
+    pub shard: Option<String>,
+}
+
+/// The content of the file.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Manifest {
+    /// Always `folkmoot`: tells our manifest from other programs'.
+    pub made_by: String,
+    /// How far the folder is.
+    pub status: State,
+    /// The scenario's name.
+    pub name: String,
+    /// The line that gives the same results.
+    pub command: String,
+    /// SHA-256 of the resolved scenario without the number of replicates; of a sweep, of all its points.
+    pub scenario_hash: String,
+    /// The point that all rows belong to; empty for a sweep, whose rows have one each.
+    pub point: String,
+    /// Version of the model.
+    pub model_version: String,
+    /// Commit of the source, or `unknown`.
+    pub commit: String,
+    /// Compiler.
+    pub rustc: String,
+    /// Machine that the program was built for.
+    pub target: String,
+    /// Root of all randomness; text where a float would not hold it.
+    #[serde(serialize_with = "exact", deserialize_with = "number_or_text")]
+    pub seed: u64,
+    /// Replicates asked for; of a sweep, of each point at most.
+    pub replicates: u64,
+    /// What there is to know of a sweep; `None` for runs of one scenario.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub sweep: Option<SweepNote>,
+    /// Runs there, by status.
+    pub runs: Counts,
+    /// Every start and resumption.
+    pub parts: Vec<Part>,
+    /// SHA-256 over all other files but `timing.csv`; `None` until complete.
+    pub result_hash: Option<String>,
+    /// SHA-256 of each file that we wrote, once complete, and of what was made from them since; `None` in older manifests.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub files: Option<Hashes>,
+    /// Whether pictures are missing that can still be drawn: the rows are kept for them.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub undrawn: bool,
+}
+
+impl Manifest {
+    /// The manifest of a folder in which nothing has run yet.
+    pub fn new(scenario: &Scenario, identity: &Identity, command: &str, replicates: u64) -> Manifest {
+        let Build { commit, rustc, target } =
+            BUILD.get().unwrap_or(&Build { commit: "unknown", rustc: "unknown", target: "unknown" });
+        Manifest {
+            made_by: MADE_BY.to_owned(),
+            status: State::Running,
+            name: scenario.name.clone(),
+            command: command.to_owned(),
+            scenario_hash: identity.scenario.clone(),
+            point: identity.point.clone(),
+            model_version: MODEL_VERSION.to_owned(),
+            commit: (*commit).to_owned(),
+            rustc: (*rustc).to_owned(),
+            target: (*target).to_owned(),
+            seed: scenario.seed,
+            replicates,
+            sweep: None,
+            runs: Counts::default(),
+            parts: Vec::new(),
+            result_hash: None,
+            files: Some(Hashes::new()),
+            undrawn: false,
+        }
+    }
+
+    /// Runs asked for, at most.
+    pub fn asked(&self) -> u64 {
+        self.sweep.as_ref().map_or(self.replicates, |sweep| sweep.runs)
+    }
+
+    /// Begins a part after the runs that are there.
+    pub fn begin_part(&mut self, threads: usize, there: Counts) {
+        self.runs = there;
+        let (started, from) = (clock::now(), there.total());
+        self.parts.push(Part { started, status: State::Running, wall_seconds: 0.0, threads, from, runs: 0 });
+    }
+
+    /// Ends the part at hand.
+    pub fn end_part(&mut self, status: State, wall_seconds: f64, runs: Counts) {
+        self.status = status;
+        self.runs = runs;
+        if let Some(part) = self.parts.last_mut() {
+            (part.status, part.wall_seconds, part.runs) = (status, wall_seconds, runs.total().saturating_sub(part.from));
+        }
+    }
+
+    /// Whether runs or pictures of finished results are still to be made.
+    pub fn is_to_go_on(&self) -> bool {
+        self.undrawn || self.runs.timed_out > 0
+    }
+
+    /// Reads the manifest of a folder; `None` if there is none, or it is another program's.
+    ///
+    /// # Errors
+    /// When it cannot be read: what is cut off or was changed by hand says nothing of the folder.
+    pub fn read(folder: &Path) -> Result<Option<Manifest>, Error> {
+        let path = folder.join(MANIFEST);
+        let text = match std::fs::read(&path) {
+            Err(error) if matches!(error.kind(), ErrorKind::NotFound | ErrorKind::NotADirectory) => return Ok(None),
+            read => read.map_err(Error::io("read", &path))?,
+        };
+        let found = match serde_json::from_slice::<Manifest>(&text) {
+            Ok(manifest) if manifest.made_by != MADE_BY => return Ok(None),
+            Ok(manifest) => match manifest.miscounted() {
+                None => return Ok(Some(manifest)),
+                Some(found) => found,
+            },
+            Err(_) if is_of_others(&text) => return Ok(None),
+            Err(error) => format!("one that cannot be read: {error}"),
+        };
+        let hint = "`--out DIR` runs it again elsewhere; a copy of the folder without this file can still be read";
+        Err(refusal(&path, found, "a manifest as folkmoot wrote it", hint))
+    }
+
+    /// Numbers of runs that no folder has.
+    fn miscounted(&self) -> Option<String> {
+        let Counts { ok, panicked, non_finite, timed_out, too_large } = self.runs;
+        let total = [ok, panicked, non_finite, timed_out, too_large].into_iter().try_fold(0, u64::checked_add);
+        let fits = total.is_some_and(|total| total <= self.asked());
+        (!fits).then(|| format!("more runs by status than the {} that were asked for", self.asked()))
+    }
+
+    /// The file's text.
+    pub fn text(&self) -> String {
+        serde_json::to_string_pretty(self).expect("a manifest holds nothing that JSON cannot") + "\n"
+    }
+
+    /// Writes it.
+    ///
+    /// # Errors
+    /// When the disk refuses.
+    pub fn write(&self, folder: &Path) -> Result<(), Error> {
+        let (path, text) = (folder.join(MANIFEST), self.text());
+        atomic::fill(&path, atomic::writing(&path, text.as_bytes()))
+    }
+
+    /// Writes down how it ended. The sidecar goes last: until then, everything can be made again from it.
+    ///
+    /// # Errors
+    /// When the disk refuses.
+    pub fn conclude(&mut self, folder: &Folder) -> Result<(), Error> {
+        let complete = self.status == State::Complete;
+        if complete {
+            let hashes = folder.hashes(self.sweep.is_some())?;
+            self.result_hash = Some(ours::hash_of(&hashes));
+            // Files that were made from the results stay known.
+            self.files.iter_mut().for_each(|files| files.extend(hashes.clone()));
+        }
+        folder.write(TIMING, self.timing().as_bytes())?;
+        self.write(folder.path())?;
+        if complete && !self.undrawn { folder.remove_sidecar() } else { Ok(()) }
+    }
+
+    /// Whether all that the results consist of is as it was written.
+    ///
+    /// # Errors
+    /// When a file cannot be read.
+    pub fn fits(&self, folder: &Path) -> Result<bool, Error> {
+        let written = |name: &&str| self.files.as_ref().is_none_or(|files| files.contains_key(*name));
+        let found = ours::hashes(folder, ours::results(self.sweep.is_some()).filter(written), &Hashes::new())?;
+        Ok(self.result_hash.as_ref() == Some(&ours::hash_of(&found)))
+    }
+
+    /// Those of some files of finished results that are no longer as they were written. An older manifest knows of all files together
+    /// only, and so names all of them.
+    ///
+    /// # Errors
+    /// When a file cannot be read.
+    pub fn changed<'n>(&self, folder: &Path, names: &[&'n str]) -> Result<Vec<&'n str>, Error> {
+        let Some(files) = &self.files else { return Ok(if self.fits(folder)? { Vec::new() } else { names.to_vec() }) };
+        let is_other = |name: &&&str| {
+            let found = identity::sha256_of(&folder.join(name)).ok();
+            found.as_ref() != files.get(**name)
+        };
+        Ok(names.iter().filter(is_other).copied().collect())
+    }
+
+    /// `timing.csv`: the parts as a table.
+    pub fn timing(&self) -> String {
+        let mut table = "part,started,status,wall_seconds,threads,from,runs\n".to_owned();
+        for (idx, part) in self.parts.iter().enumerate() {
+            let Part { started, status, wall_seconds, threads, from, runs } = part;
+            table += &format!("{idx},{started},{},{wall_seconds:.3},{threads},{from},{runs}\n", status.word());
+        }
+        table
+    }
+}
+
+/// Whether a text is sound and does not claim to be ours.
+fn is_of_others(text: &[u8]) -> bool {
+    serde_json::from_slice::<serde_json::Value>(text).is_ok_and(|value| value["made_by"] != MADE_BY)
+}
+
+/// An integer that any JSON reader keeps exact: a number, or text beyond 2^53.
+pub fn exact<S: Serializer>(value: &u64, serializer: S) -> Result<S::Ok, S::Error> {
+    if *value <= EXACT { serializer.serialize_u64(*value) } else { serializer.serialize_str(&value.to_string()) }
+}
+
+fn number_or_text<'de, D: serde::Deserializer<'de>>(deserializer: D) -> Result<u64, D::Error> {
+    let value = serde_json::Value::deserialize(deserializer)?;
+    let number = value.as_u64().or_else(|| value.as_str().and_then(|text| text.parse().ok()));
+    number.ok_or_else(|| serde::de::Error::custom("expected a seed"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn manifest(seed: u64) -> Manifest {
+        let scenario = Scenario::load("../../scenarios/partnership.toml").expect("a shipped scenario");
+        let mut manifest = Manifest::new(&scenario, &Identity::of(&scenario.resolved), "folkmoot run partnership.toml", 3);
+        let started = "2026-03-01T09:30:00Z".to_owned();
+        manifest.parts.push(Part { started, status: State::Complete, wall_seconds: 1.25, threads: 2, from: 0, runs: 3 });
+        Manifest { seed, ..manifest }
+    }
+
+    #[test]
+    fn every_seed_survives_a_reader_that_has_only_floats() {
+        for (seed, text) in
+            [(7, "7"), (EXACT, "9007199254740992"), (EXACT + 1, "\"9007199254740993\""), (u64::MAX, "\"18446744073709551615\"")]
+        {
+            let json = serde_json::to_string(&manifest(seed)).expect("it is JSON");
+            assert!(json.contains(&format!("\"seed\":{text}")), "{json}");
+            assert_eq!(serde_json::from_str::<Manifest>(&json).ok(), Some(manifest(seed)));
+        }
+    }
+
+    #[test]
+    fn timing_has_a_row_per_part() {
+        let header = "part,started,status,wall_seconds,threads,from,runs\n";
+        assert_eq!(manifest(7).timing(), format!("{header}0,2026-03-01T09:30:00Z,complete,1.250,2,0,3\n"));
+    }
+}

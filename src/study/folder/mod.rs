@@ -1,0 +1,59 @@
+//! The result folder: what an experiment leaves behind, for people, spreadsheets and papers.
+//!
+//! ```text
+//!   manifest.json   what ran, how far it is, the hash of the rest      runs.csv      one row per replicate
+//!   scenario.toml   the scenario, every default written out            series.csv    spread over replicates at each date
+//!   columns.csv     every column of every file, with its unit          summary.csv   one row per metric, with interval
+//!   timing.csv      how long it took                                   plots/        pictures
+//!                                                                      series_raw.csv  one row per run and date, if asked for
+//!                                                                      without.csv     what differs without a rule, if one is named
+//! ```
+//!
+//! Every byte but those of `manifest.json` and `timing.csv` depends on scenario, seed and number of replicates only.
+//! While a run is under way a binary sidecar keeps what the tables of the end are made of, so that memory stays flat and a
+//! run can be taken up where a crash left it.
+
+mod atomic;
+mod blocks;
+mod claim;
+pub(crate) mod columns;
+mod earlier;
+mod journal;
+pub(crate) mod layout;
+mod left;
+mod manifest;
+mod names;
+mod number;
+mod ours;
+#[cfg(feature = "parquet")]
+mod parquet;
+pub(crate) mod pooled;
+pub(crate) mod raw;
+mod rows;
+pub(crate) mod series;
+mod stems;
+pub(crate) mod summary;
+pub(crate) mod table;
+mod tail;
+mod typed;
+
+pub(crate) use atomic::open as open_file;
+pub use atomic::{refuse_old, write_new};
+pub use claim::{Claim, Folder, Mode, SHARDS, refuse_more};
+pub use columns::{
+    COLUMNS, OF_BOXES, OF_PEELING, column_names, columns, columns_of_sweep, direction, direction_of, range, unit, unit_of, when,
+};
+pub use earlier::{Earlier, Found};
+pub use layout::{Entries, Entry, Layout, Stem};
+pub use left::{Left, WRITTEN, leave, refuse_results};
+pub use manifest::{BUILD, Build, Counts, Manifest, Part, State, SweepNote};
+pub use names::{CONTRASTS, KEPT, Kind, POINTS, SEED, SENSITIVITY, SETTINGS, SUMMARY, WITHOUT};
+pub use number::cell;
+pub use raw::{RAW, header as raw_header, refuse_missing as refuse_missing_raw};
+pub use rows::{RUNS, Rows};
+pub use series::{Date, SERIES};
+pub use stems::stems;
+pub use summary::{Answer, Finding, LEVEL, known, read_back};
+pub use table::csv as csv_table;
+pub(crate) use table::csv_cell;
+pub use typed::{Axes, Format, Holds, add_twins, axes_for, forms, refuse as refuse_format, twins};

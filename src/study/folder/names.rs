@@ -1,0 +1,75 @@
+//! Names in a result folder that those above fill: the folder has to know them, to tell what is ours.
+
+/// The table of a result folder: without the rule, and with it.
+pub const WITHOUT: &str = "without.csv";
+
+/// The table of settings of levers.
+pub const SETTINGS: &str = "settings.csv";
+
+/// The table of differences from the baseline.
+pub const CONTRASTS: &str = "contrasts.csv";
+
+/// The table of what the replicates of each point say.
+pub const SUMMARY: &str = "summary.csv";
+
+/// The table of points.
+pub const POINTS: &str = "points.csv";
+
+/// The column of `points.csv` that says which dice a point has, where worlds have their own.
+pub const SEED: &str = "seed";
+
+/// The table of what outcomes depend on.
+pub const SENSITIVITY: &str = "sensitivity.csv";
+
+/// The runs of a comparison under way.
+pub const KEPT: &str = "compare.partial";
+
+/// Kinds of picture.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Kind {
+    /// A cell for each pair of values of two levers.
+    Map,
+    /// Along one lever of numbers.
+    Ribbon,
+    /// The same small panel for each value of a second lever, or for each axis of a sampled design.
+    Multiples,
+    /// A dot and an interval for each setting.
+    Intervals,
+    /// Two metrics against each other.
+    Front,
+    /// What share of runs stays below each value.
+    Ecdf,
+    /// Over time, the same small panel for each setting.
+    Time,
+}
+
+impl Kind {
+    /// All of them, in the order in which they are drawn.
+    pub const ALL: [Kind; 7] = [Kind::Map, Kind::Ribbon, Kind::Multiples, Kind::Intervals, Kind::Front, Kind::Ecdf, Kind::Time];
+
+    /// The word on the command line, and the stem of the file.
+    pub fn word(self) -> &'static str {
+        match self {
+            Kind::Map => "map",
+            Kind::Ribbon => "ribbon",
+            Kind::Multiples => "multiples",
+            Kind::Intervals => "intervals",
+            Kind::Front => "front",
+            Kind::Ecdf => "ecdf",
+            Kind::Time => "time",
+        }
+    }
+
+    /// What its design has to be.
+    pub fn needs(self) -> &'static str {
+        match self {
+            Kind::Map => "two levers whose values are combined",
+            Kind::Ribbon => "one lever of numbers with three values or more",
+            Kind::Multiples => "two levers, one of them of numbers, or a sampled design",
+            Kind::Intervals => "up to 60 settings",
+            Kind::Front => "two to 60 settings, and two metrics with a better side that have values",
+            Kind::Time => "`report_every`, a metric with values at dates, and up to 12 settings; `--by` takes fewer levers",
+            Kind::Ecdf => "up to 8 settings with several runs each, and a metric that is more than yes or no",
+        }
+    }
+}

@@ -1,0 +1,145 @@
+//! What in a result folder is ours: the names that we give to files, and whether what lies under one is still what we wrote.
+//!
+//! The manifest of finished results has the hash of every file. A file under a name of ours that is not in it, or has another hash,
+//! is somebody else's: it is never removed, and where its name is needed it gets another one ([`super::atomic::set_aside`]).
+//! While results are under way, and in folders of versions that kept no hashes, names decide.
+
+use super::columns::{COLUMNS, TIMING};
+use super::earlier::EARLIER;
+use super::manifest::{MANIFEST, Manifest, State};
+use super::typed::TABLES;
+use super::{CONTRASTS, KEPT, Kind, SENSITIVITY, SETTINGS, WITHOUT, atomic, rows};
+use crate::error::{Error, refusal};
+use crate::runs::identity;
+use std::collections::BTreeMap;
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::sync::LazyLock;
+
+/// SHA-256 of files, by name.
+pub type Hashes = BTreeMap<String, String>;
+
+/// Pictures that results have.
+const PLOTS: [&str; 6] = ["delay_and_errors", "levers", "money", "people", "power", "throughput"];
+
+/// Files that results consist of, by name; the hash covers those that exist.
+static RESULTS: LazyLock<Vec<String>> = LazyLock::new(|| {
+    let alone = [COLUMNS, "experiment.toml", "scenario.toml", WITHOUT].map(str::to_owned);
+    let tables = TABLES.into_iter().flat_map(|stem| ["csv", "parquet"].map(|form| format!("{stem}.{form}")));
+    sorted(alone.into_iter().chain(tables), PLOTS)
+});
+
+/// Files that are made from results afterwards, as somebody asks for them; no part of the results, and gone with them.
+pub static DERIVED: LazyLock<Vec<String>> = LazyLock::new(|| {
+    let tables = ["boxes.csv", CONTRASTS, "peeling.csv", SENSITIVITY, SETTINGS].map(str::to_owned);
+    sorted(tables, Kind::ALL.map(Kind::word).into_iter().chain(["boxes", "sensitivity"]))
+});
+
+/// These files and both forms of these pictures, by name.
+fn sorted<'n>(files: impl IntoIterator<Item = String>, pictures: impl IntoIterator<Item = &'n str>) -> Vec<String> {
+    let pictures = pictures.into_iter().flat_map(|stem| ["png", "svg"].map(|form| format!("plots/{stem}.{form}")));
+    let mut names: Vec<String> = files.into_iter().chain(pictures).collect();
+    names.sort_unstable();
+    names
+}
+
+/// Files that depend on the machine or do not last.
+pub const OTHERS: [&str; 6] = [MANIFEST, TIMING, rows::BLOCKS, rows::SIDECAR, EARLIER, KEPT];
+
+/// All files that belong into a result folder.
+pub fn names() -> impl Iterator<Item = &'static str> {
+    DERIVED.iter().chain(RESULTS.iter()).map(String::as_str).chain(OTHERS)
+}
+
+/// Whether a file belongs into a result folder.
+pub fn listed(name: &str) -> bool {
+    names().any(|known| known == name)
+}
+
+/// Files that a sweep may consist of, or runs of one scenario.
+pub fn results(of_sweep: bool) -> impl Iterator<Item = &'static str> {
+    const SWEEP: [&str; 4] = ["design", "experiment", "plots/levers", "points"];
+    RESULTS.iter().map(String::as_str).filter(move |name| {
+        let is_of_sweep = SWEEP.contains(&name.split('.').next().unwrap_or_default());
+        if of_sweep { is_of_sweep || !(name.starts_with("plots/") || *name == WITHOUT) } else { !is_of_sweep }
+    })
+}
+
+/// Whether the file of this name is as we wrote it; see the module. We write no links, and none is followed.
+pub fn is_ours(folder: &Path, manifest: &Manifest, name: &str) -> bool {
+    let path = folder.join(name);
+    if is_beyond_link(folder, name) || atomic::is_link(&path) {
+        return false;
+    }
+    let known = || results(manifest.sweep.is_some()).any(|known| known == name);
+    match &manifest.files {
+        None => known() || DERIVED.iter().any(|known| known == name),
+        Some(_) if manifest.status != State::Complete && known() => true,
+        Some(files) => is_as_written(&path, files.get(name)),
+    }
+}
+
+/// Whether a file still has the hash that it was written with, if that is known. A link has none.
+pub fn is_as_written(path: &Path, hash: Option<&String>) -> bool {
+    !atomic::is_link(path) && hash.is_some_and(|hash| identity::sha256_of(path).is_ok_and(|found| found == *hash))
+}
+
+/// Whether `plots` is a link that a name leads through: to another folder, which is not ours.
+pub fn is_beyond_link(folder: &Path, name: &str) -> bool {
+    name.split_once('/').is_some_and(|(inside, _)| atomic::is_link(&folder.join(inside)))
+}
+
+/// Where a file of a folder goes; the folder for it is made.
+///
+/// # Errors
+/// When a link would lead elsewhere, and when the disk refuses.
+pub fn place(folder: &Path, name: &str) -> Result<PathBuf, Error> {
+    let path = folder.join(name);
+    let parent = path.parent().unwrap_or(folder);
+    if is_beyond_link(folder, name) {
+        let hint = "take the link away; `--out DIR` writes elsewhere";
+        return Err(refusal(parent, "a link, which is not followed", "a folder of ours, or nothing", hint));
+    }
+    fs::create_dir_all(parent).map_err(Error::io("make the folder", parent))?;
+    Ok(path)
+}
+
+/// The hashes of files, of those that are there.
+///
+/// # Errors
+/// When one cannot be read.
+pub fn hashes(folder: &Path, names: impl Iterator<Item = &'static str>, known: &Hashes) -> Result<Hashes, Error> {
+    let mut hashes = Hashes::new();
+    for name in names {
+        let path = folder.join(name);
+        if path.exists() {
+            let hash = known.get(name).cloned().map_or_else(|| identity::sha256_of(&path), Ok);
+            hashes.insert(name.to_owned(), hash.map_err(Error::io("read", &path))?);
+        }
+    }
+    Ok(hashes)
+}
+
+/// SHA-256 over name and content of the files that results consist of.
+pub fn hash_of(hashes: &Hashes) -> String {
+    identity::sha256(list(hashes).as_bytes())
+}
+
+/// Hashes and names line by line, as `sha256sum` writes and checks them.
+pub fn list(hashes: &Hashes) -> String {
+    hashes.iter().map(|(name, hash)| format!("{hash}  {name}\n")).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_name_belongs_to_a_sweep_or_to_runs_of_one_scenario() {
+        let [runs, sweep] = [false, true].map(|of_sweep| results(of_sweep).collect::<Vec<&str>>());
+        assert!(RESULTS.iter().all(|name| runs.contains(&name.as_str()) || sweep.contains(&name.as_str())));
+        for (name, of) in [("runs.csv", [true, true]), ("experiment.toml", [false, true]), ("plots/money.svg", [true, false])] {
+            assert_eq!([runs.contains(&name), sweep.contains(&name)], of, "{name}");
+        }
+    }
+}

@@ -1,0 +1,86 @@
+//! `series_raw.csv`: the course of every single run, a row per run and reporting date.
+//!
+//! Parts of a sweep have it where the experiment asks for a series, so that `folkmoot merge` can tell how all runs spread; elsewhere
+//! only `--series raw` writes it: it may be a hundred times as long as `runs.csv`, and take longer than the runs.
+
+use super::layout::Layout;
+use super::number::{cell, push_cell};
+use super::{Folder, RUNS, Rows};
+use crate::error::{Error, refusal};
+use rayon::ThreadPool;
+use rayon::prelude::*;
+use std::fs::File;
+use std::io::{BufRead, BufReader, BufWriter, Write};
+use std::path::Path;
+
+/// The table.
+pub const RAW: &str = "series_raw.csv";
+
+/// Its first line.
+pub fn header(layout: &Layout) -> String {
+    format!("run_id,point,replicate,day,{}\n", layout.dated.join(","))
+}
+
+/// Writes it, in the order of `runs.csv`, whose first cells its rows begin with; `order` holds the point of each row, `threads` share
+/// the work.
+///
+/// # Errors
+/// When the rows cannot be read or the disk refuses.
+pub fn write(folder: &Folder, rows: &Rows, order: &[u32], threads: &ThreadPool) -> Result<(), Error> {
+    let (layout, path) = (rows.layout(), folder.path().join(RUNS));
+    let mut table = BufReader::new(File::open(&path).map_err(Error::io("read", &path))?).lines().skip(1);
+    folder.fill(RAW, |file| {
+        let mut out = BufWriter::new(file);
+        let mut wrong = out.write_all(header(layout).as_bytes()).err();
+        rows.each_part(&(layout.n_metrics..layout.n_values()), |first, values| {
+            let heads: std::io::Result<Vec<String>> = table.by_ref().take(values[0].len()).map(|line| line.map(head)).collect();
+            let heads = heads.unwrap_or_else(|error| {
+                wrong.get_or_insert(error);
+                Vec::new()
+            });
+            let lines = |(row, head): (usize, &String)| {
+                let cells = values.iter().map(|values| values[row]);
+                lines(layout, (head, order[first + row] as usize), cells)
+            };
+            let texts: Vec<String> = threads.install(|| heads.par_iter().enumerate().map(lines).collect());
+            for text in texts {
+                wrong = wrong.take().or_else(|| out.write_all(text.as_bytes()).err());
+            }
+        })?;
+        wrong.or_else(|| out.flush().err()).map_or(Ok(()), |source| Err(Error::io("write", &folder.path().join(RAW))(source)))
+    })
+}
+
+/// Refuses a finished folder that lacks the table: the values that it would be made of are gone.
+///
+/// # Errors
+/// When it is not there.
+pub fn refuse_missing(folder: &Path) -> Result<(), Error> {
+    if folder.join(RAW).is_file() {
+        return Ok(());
+    }
+    let hint = "`--force` runs it again and keeps them, `--out DIR` writes elsewhere";
+    Err(refusal(folder, "finished results without the course of every run", format!("`{RAW}`"), hint))
+}
+
+/// The first three cells of a row, with the commas behind them.
+fn head(mut line: String) -> String {
+    let end = line.match_indices(',').nth(2).map_or(0, |(at, _)| at + 1);
+    line.truncate(end);
+    line
+}
+
+/// The lines of a run, whose values come date by date.
+fn lines(layout: &Layout, (head, point): (&str, usize), mut values: impl Iterator<Item = f64>) -> String {
+    let mut text = String::new();
+    for day in layout.stems[point].dates.days() {
+        text += head;
+        text += &cell(Some(day));
+        for value in values.by_ref().take(layout.dated.len()) {
+            text.push(',');
+            push_cell(Some(value).filter(|value| !value.is_nan()), &mut text);
+        }
+        text.push('\n');
+    }
+    text
+}

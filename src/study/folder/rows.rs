@@ -1,0 +1,269 @@
+//! `runs.csv` and its sidecar, written side by side, one run at a time. A row counts when both hold it whole.
+//!
+//! ```text
+//!   row -> runs.csv        the table
+//!      \-> runs.partial    the journal: what the table says, as numbers and with a checksum
+//!            \-> runs.blocks    full blocks of it, laid on their side; then the journal begins anew
+//! ```
+
+use super::blocks::{Blocks, laid_down};
+use super::journal;
+use super::layout::{Entries, Entry, Layout};
+use super::manifest::Counts;
+use super::tail::Tail;
+use crate::error::Error;
+use crate::runs::Run;
+use std::fs::File;
+use std::io::{self, BufReader, Read};
+use std::ops::Range;
+use std::path::Path;
+
+/// The table of runs.
+pub const RUNS: &str = "runs.csv";
+/// The latest rows as the tables of the end are made of them; gone once they are there.
+pub const SIDECAR: &str = "runs.partial";
+/// The rows before.
+pub const BLOCKS: &str = "runs.blocks";
+
+/// Values held in memory at once while the tables of the end are made: 1 MB, or one column for each that is asked for.
+const VALUES_AT_ONCE: usize = 1 << 17;
+
+/// The rows of a run under way.
+pub struct Rows {
+    layout: Layout,
+    table: Tail,
+    journal: Tail,
+    blocks: Blocks,
+    counts: Counts,
+    /// The rows after the last full block, field after field of each.
+    latest: Vec<u64>,
+}
+
+impl Rows {
+    /// Opens the rows in a folder and keeps the beginning that is whole in both files and belongs to this layout; all else is
+    /// cut off. In an empty folder that is nothing at all. `due` says of each row whether it is the one that has its turn.
+    ///
+    /// # Errors
+    /// When a file cannot be opened, read or cut.
+    pub fn open(folder: &Path, layout: Layout, due: &mut dyn FnMut(&Run) -> bool) -> Result<Rows, Error> {
+        let table = Tail::open(folder.join(RUNS))?;
+        let journal = Tail::open(folder.join(SIDECAR))?;
+        let blocks = Blocks::open(folder.join(BLOCKS), layout.n_values())?;
+        let mut rows = Rows { layout, table, journal, blocks, counts: Counts::default(), latest: Vec::new() };
+        let found = rows.keep_common(due).map_err(Error::io("read", folder))?;
+        rows.start(&found)?;
+        // A crash may have come between the row that fills a block and the block.
+        rows.lay_down()?;
+        Ok(rows)
+    }
+
+    /// The shape of the rows.
+    pub fn layout(&self) -> &Layout {
+        &self.layout
+    }
+
+    /// Whether the next row begins a block.
+    pub fn at_block(&self) -> bool {
+        self.latest.is_empty()
+    }
+
+    /// Whole rows so far, by status.
+    pub fn counts(&self) -> Counts {
+        self.counts
+    }
+
+    /// Adds a row.
+    ///
+    /// # Errors
+    /// When the disk refuses. A row that only the journal has is cut off when the run is taken up again.
+    pub fn append(&mut self, entry: &Entry) -> Result<(), Error> {
+        let mut record = Vec::new();
+        journal::sealed(&entry.fields, &mut record);
+        self.journal.add(&record)?;
+        self.table.add(entry.line.as_bytes())?;
+        self.counts.add(entry.run.status);
+        self.latest.extend(&entry.fields);
+        self.lay_down()
+    }
+
+    /// Adds many rows. What a crash leaves of them may end with the last full block.
+    ///
+    /// # Errors
+    /// When the disk refuses. The table then ends with the rows before.
+    pub fn append_all(&mut self, entries: &Entries) -> Result<(), Error> {
+        self.table.add(&entries.lines)?;
+        entries.heads.iter().for_each(|run| self.counts.add(run.status));
+        if !entries.block.is_empty() {
+            assert!(self.latest.is_empty(), "a block begins where the one before ends");
+            return self.blocks.push(&entries.block);
+        }
+        let full = self.blocks.rows() * self.layout.n_fields();
+        let mut rest = entries.fields.as_slice();
+        while !rest.is_empty() {
+            let (now, later) = rest.split_at(rest.len().min(full - self.latest.len()));
+            self.latest.extend(now);
+            self.lay_down()?;
+            rest = later;
+        }
+        Ok(())
+    }
+
+    /// Gives the values of columns, some of them at a time: for each one value per row; NaN where a row has none.
+    ///
+    /// # Errors
+    /// When they cannot be read.
+    pub fn each_column(&self, columns: Range<usize>, mut take: impl FnMut(&[Vec<f64>])) -> Result<(), Error> {
+        let n_rows = usize::try_from(self.counts.total()).expect("rows fit into memory one column at a time");
+        let at_once = (VALUES_AT_ONCE / n_rows.max(1)).max(1);
+        let mut values = Vec::new();
+        for start in columns.clone().step_by(at_once) {
+            let group = start..columns.end.min(start + at_once);
+            values.resize_with(group.len(), || Vec::with_capacity(n_rows));
+            values.iter_mut().for_each(Vec::clear);
+            let read = self.blocks.columns(0..self.blocks.n(), &group, &mut values);
+            read.map_err(Error::io("read", &self.journal.path))?;
+            self.read_latest(&group, &mut values);
+            take(&values);
+        }
+        Ok(())
+    }
+
+    /// Gives some metrics of every row, with the row's number from 0; NaN where it has no value.
+    ///
+    /// # Errors
+    /// When they cannot be read.
+    pub fn each_row_of(&self, columns: &Range<usize>, mut take: impl FnMut(usize, &[f64])) -> Result<(), Error> {
+        let mut cells = vec![0.0; columns.len()];
+        self.each_part(columns, |first, values| {
+            for row in 0..values[0].len() {
+                cells.iter_mut().zip(values).for_each(|(cell, values)| *cell = values[row]);
+                take(first + row, &cells);
+            }
+        })
+    }
+
+    /// Gives some metrics of the rows part by part: the number of the first row of the part, and for each metric its values; NaN
+    /// where a row has none.
+    ///
+    /// # Errors
+    /// When they cannot be read.
+    pub fn each_part(&self, columns: &Range<usize>, mut take: impl FnMut(usize, &[Vec<f64>])) -> Result<(), Error> {
+        let mut values = vec![Vec::new(); columns.len()];
+        let mut first = 0;
+        for block in 0..=self.blocks.n() {
+            values.iter_mut().for_each(Vec::clear);
+            if block < self.blocks.n() {
+                let read = self.blocks.columns(block..block + 1, columns, &mut values);
+                read.map_err(Error::io("read", &self.journal.path))?;
+            } else {
+                self.read_latest(columns, &mut values);
+            }
+            take(first, &values);
+            first += values[0].len();
+        }
+        Ok(())
+    }
+
+    fn read_latest(&self, columns: &Range<usize>, values: &mut [Vec<f64>]) {
+        for row in self.latest.chunks_exact(self.layout.n_fields()) {
+            let cells = &row[row.len() - self.layout.n_values()..][columns.clone()];
+            values.iter_mut().zip(cells).for_each(|(values, bits)| values.push(f64::from_bits(*bits)));
+        }
+    }
+
+    /// Makes a block of the latest rows if they fill one, and begins the journal anew.
+    fn lay_down(&mut self) -> Result<(), Error> {
+        let full = self.blocks.rows() * self.layout.n_fields();
+        if self.latest.len() < full {
+            return Ok(());
+        }
+        assert_eq!(self.latest.len(), full, "rows come one by one, or up to the end of a block");
+        self.blocks.push(&laid_down(&self.latest, self.layout.n_fields()))?;
+        self.latest.clear();
+        self.journal.cut_to(journal::HEADER_LEN)
+    }
+
+    /// Reads how much of the files is whole and alike.
+    fn keep_common(&mut self, due: &mut dyn FnMut(&Run) -> bool) -> io::Result<Common> {
+        let mut table = BufReader::with_capacity(1 << 16, File::open(&self.table.path)?);
+        let head = self.layout.header.clone();
+        if !begins_with(&mut table, head.as_bytes())? {
+            return Ok(Common::default());
+        }
+        let mut common = Common { table: head.len() as u64, ..Common::default() };
+        let n_fields = self.layout.n_fields();
+        while let Some(block) = self.blocks.read_next()? {
+            for row in block.chunks_exact(n_fields) {
+                if !self.keep_row(row, &mut table, due, &mut common)? {
+                    self.blocks.forget_last();
+                    return Ok(common);
+                }
+            }
+            self.latest.clear();
+        }
+        let mut journal = BufReader::new(File::open(&self.journal.path)?);
+        common.journal = begins_with(&mut journal, &journal::header(self.layout.n_values()))?;
+        let mut record = vec![0; journal::record_len(self.layout.n_values())];
+        while common.journal && journal::read_whole(&mut journal, &mut record)? {
+            let words: Vec<u64> = journal::words(&record).collect();
+            let Some(row) = journal::whole(&words) else { break };
+            if !self.keep_row(row, &mut table, due, &mut common)? {
+                break;
+            }
+        }
+        Ok(common)
+    }
+
+    /// Keeps a row if the table says the same and it has its turn.
+    fn keep_row(
+        &mut self,
+        row: &[u64],
+        table: &mut impl Read,
+        due: &mut dyn FnMut(&Run) -> bool,
+        common: &mut Common,
+    ) -> io::Result<bool> {
+        let run = journal::run_of(row, self.layout.n_metrics).filter(|run| run.point < self.layout.stems.len());
+        let Some(run) = run else { return Ok(false) };
+        let line = self.layout.row(&run);
+        if !begins_with(table, line.as_bytes())? || !due(&run) {
+            return Ok(false);
+        }
+        self.counts.add(run.status);
+        self.latest.extend(row);
+        common.table += line.len() as u64;
+        Ok(true)
+    }
+
+    /// Cuts off what is not common, and writes what a fresh beginning needs.
+    fn start(&mut self, common: &Common) -> Result<(), Error> {
+        self.table.cut_to(common.table)?;
+        if common.table == 0 {
+            self.table.add(self.layout.header.as_bytes())?;
+        }
+        // The journal holds the latest rows and nothing else; where a block was torn, they come from its beginning.
+        let n_latest = self.latest.len() / self.layout.n_fields();
+        let length = journal::HEADER_LEN + (n_latest * journal::record_len(self.layout.n_values())) as u64;
+        self.journal.cut_to(if common.journal { length } else { 0 })?;
+        if !common.journal {
+            let mut bytes = journal::header(self.layout.n_values()).to_vec();
+            self.latest.chunks_exact(self.layout.n_fields()).for_each(|row| journal::sealed(row, &mut bytes));
+            self.journal.add(&bytes)?;
+        }
+        self.blocks.cut()
+    }
+}
+
+/// What the files of a run under way have in common.
+#[derive(Default)]
+struct Common {
+    /// Bytes of the table.
+    table: u64,
+    /// Whether the rows after them are those of the journal.
+    journal: bool,
+}
+
+/// Whether the next bytes are these.
+fn begins_with(file: &mut impl Read, expected: &[u8]) -> io::Result<bool> {
+    let mut found = vec![0; expected.len()];
+    Ok(journal::read_whole(file, &mut found)? && found == expected)
+}

@@ -1,0 +1,91 @@
+//! `series.csv`: how a metric spreads over replicates at each reporting date.
+
+use super::columns::{OF_SERIES, column_names};
+use super::rows::Rows;
+use super::{cell, known, table};
+use crate::error::Error;
+use folkmoot_base::stats;
+use rayon::ThreadPool;
+use rayon::prelude::*;
+
+/// The table.
+pub const SERIES: &str = "series.csv";
+
+/// The quantiles of a spread.
+pub const QUANTILES: [f64; 5] = [0.05, 0.25, 0.5, 0.75, 0.95];
+
+/// One metric at one date.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Spread {
+    /// Metric.
+    pub metric: String,
+    /// Runs that have a value.
+    pub n: usize,
+    /// How they spread.
+    pub date: Date,
+}
+
+/// How a metric spreads over runs at one reporting date.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Date {
+    /// Days since the start.
+    pub day: f64,
+    /// Mean over the runs that have a value.
+    pub mean: Option<f64>,
+    /// Quantiles 0.05, 0.25, 0.5, 0.75 and 0.95 over these runs.
+    pub quantiles: Option<[f64; 5]>,
+}
+
+impl Date {
+    /// A date of which all quantiles are known, or none.
+    pub fn new(day: f64, mean: Option<f64>, quantiles: [Option<f64>; 5]) -> Date {
+        let quantiles = match quantiles {
+            [Some(a), Some(b), Some(c), Some(d), Some(e)] => Some([a, b, c, d, e]),
+            _ => None,
+        };
+        Date { day, mean, quantiles }
+    }
+
+    /// The same in another unit.
+    #[must_use]
+    pub fn times(self, factor: f64) -> Date {
+        let quantiles = self.quantiles.map(|all| all.map(|value| factor * value));
+        Date { mean: self.mean.map(|mean| factor * mean), quantiles, ..self }
+    }
+}
+
+/// The spreads of finished runs of one scenario, date by date; `threads` share the work.
+///
+/// # Errors
+/// When the sidecar cannot be read.
+pub fn series(rows: &Rows, threads: &ThreadPool) -> Result<Vec<Spread>, Error> {
+    let layout = rows.layout();
+    let mut places = layout.stems[0].dates.days().flat_map(|day| layout.dated.iter().map(move |id| (day, id.clone())));
+    let mut spreads = Vec::new();
+    rows.each_column(layout.n_metrics..layout.n_values(), |group| {
+        let places: Vec<(f64, String)> = places.by_ref().take(group.len()).collect();
+        let one = |(values, (day, metric)): (&Vec<f64>, (f64, String))| spread(day, metric, values);
+        spreads.extend(threads.install(|| group.par_iter().zip(places).map(one).collect::<Vec<Spread>>()));
+    })?;
+    Ok(spreads)
+}
+
+/// How the values that are there spread.
+pub fn spread(day: f64, metric: String, values: &[f64]) -> Spread {
+    let mut values: Vec<f64> = known(values).collect();
+    let (n, mean) = (values.len(), stats::mean(&values));
+    values.sort_unstable_by(f64::total_cmp);
+    Spread { metric, n, date: Date::new(day, mean, QUANTILES.map(|p| stats::quantile(&values, p))) }
+}
+
+/// The table.
+pub fn to_csv(spreads: &[Spread]) -> Vec<u8> {
+    table::csv(std::iter::once(column_names(OF_SERIES).collect()).chain(spreads.iter().map(|spread| row(spread).to_vec())))
+}
+
+/// The row of a spread, in the order of [`OF_SERIES`].
+pub fn row(spread: &Spread) -> [String; 9] {
+    let Date { day, mean, quantiles } = spread.date;
+    let [q05, q25, q50, q75, q95] = quantiles.map_or([None; 5], |all| all.map(Some)).map(cell);
+    [cell(Some(day)), spread.metric.clone(), spread.n.to_string(), cell(mean), q05, q25, q50, q75, q95]
+}

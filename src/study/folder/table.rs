@@ -1,0 +1,36 @@
+//! Tables as text: UTF-8, a comma between cells, quotes only where needed, no index. No cell is a formula: see [`folkmoot_base::text`].
+
+use crate::error::Error;
+use csv::StringRecord;
+use folkmoot_base::text::guarded;
+use std::path::Path;
+
+/// A text as a cell: in quotes where it would otherwise be several.
+pub fn csv_cell(text: &str) -> String {
+    let text = guarded(text);
+    if text.contains([',', '"', '\n', '\r']) { format!("\"{}\"", text.replace('"', "\"\"")) } else { text.into_owned() }
+}
+
+/// The rows as CSV; the first is the header.
+pub fn csv<R: IntoIterator<Item = String>>(rows: impl IntoIterator<Item = R>) -> Vec<u8> {
+    let mut writer = csv::WriterBuilder::new().flexible(false).from_writer(Vec::new());
+    for row in rows {
+        writer
+            .write_record(row.into_iter().map(|cell| guarded(&cell).into_owned()))
+            .expect("rows are equally long and memory does not fail");
+    }
+    writer.into_inner().expect("memory does not fail")
+}
+
+/// Gives every row of a table that we wrote, without the header.
+///
+/// # Errors
+/// When it is not there or is no such table.
+pub fn each_row(path: &Path, mut take: impl FnMut(&StringRecord)) -> Result<(), Error> {
+    let read = |error: csv::Error| Error::io("read", path)(error.into());
+    let (mut reader, mut row) = (csv::Reader::from_path(path).map_err(read)?, StringRecord::new());
+    while reader.read_record(&mut row).map_err(read)? {
+        take(&row);
+    }
+    Ok(())
+}

@@ -1,0 +1,119 @@
+//! How the rows of a finished sweep were made, from the copy of the experiment that its folder keeps.
+
+use super::axis::{Value, all_shown};
+use super::cube::Sample;
+use super::design::Design;
+use super::file::{Experiment, Instead, Section, text};
+use crate::error::{Error, refusal};
+use std::path::Path;
+
+/// What a design is to a method of sensitivity.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Way {
+    /// Morris' walks: their rows in the unit cube.
+    Walks(Vec<Sample>),
+    /// Saltelli's blocks.
+    Blocks,
+    /// Anything else: rows as they are.
+    Given,
+}
+
+/// Rows that belong together.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Group {
+    /// Values of the axes that stay: `window = 24 hours, seats = 2`; empty where none varies besides.
+    pub at: String,
+    /// Numbers of its rows, in the order of the design.
+    pub rows: Vec<usize>,
+}
+
+/// How the rows were made.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Made {
+    /// What the rows are good for.
+    pub way: Way,
+    /// Numbers of the axes that are inputs.
+    pub inputs: Vec<usize>,
+    /// Rows to be looked at together: all, or those of each setting of the other table.
+    pub groups: Vec<Group>,
+}
+
+impl Made {
+    /// Reads it of the experiment at a path; `seed` is the root of its dice, whatever it says, and `rows` are the values of its rows.
+    ///
+    /// # Errors
+    /// When the experiment cannot be read, its tables both have a design of their own, or the rows are not those of the design.
+    pub fn of(path: &Path, seed: u64, rows: &[&[String]]) -> Result<Made, Error> {
+        let unread = |problems: folkmoot_model::scenario::Problems| {
+            let found = problems.0.first().map_or_else(String::new, |problem| problem.message.clone());
+            refusal(path, format!("one that says: {found}"), "the experiment of the sweep", AGAIN)
+        };
+        let source = text(path).map_err(unread)?;
+        let shown = path.display().to_string();
+        let experiment =
+            Experiment::read(path, &shown, &source, Instead { seed: Some(seed), replicates: None }).map_err(unread)?;
+        let (levers, worlds) = (&experiment.levers, &experiment.worlds);
+        let (n_levers, n_axes) = (levers.axes.len(), experiment.axes().count());
+        let (way, inputs, groups) = match (levers.is_for_sensitivity(), worlds.is_for_sensitivity()) {
+            (true, true) => {
+                let hint = "put all axes into one of the two tables, and sweep again";
+                return Err(refusal(path, "a design for levers and another for worlds", "one design of walks or blocks", hint));
+            }
+            (false, false) => {
+                let all = Group { at: String::new(), rows: (0..rows.len()).collect() };
+                (Way::Given, 0..n_axes, vec![all])
+            }
+            (is_levers, _) => {
+                let settings = [settings(levers, seed, path)?, settings(worlds, seed, path)?];
+                let paths: Vec<&str> = experiment.axes().map(|axis| axis.path.as_str()).collect();
+                compare(rows, &settings, &paths, path)?;
+                let (section, inputs) = if is_levers { (levers, 0..n_levers) } else { (worlds, n_levers..n_axes) };
+                let samples = section.design.samples_of(&section.axes, seed).unwrap_or_default();
+                let way = if matches!(section.design, Design::Morris(_)) { Way::Walks(samples) } else { Way::Blocks };
+                (way, inputs, groups(&experiment, &settings, is_levers))
+            }
+        };
+        Ok(Made { way, inputs: inputs.collect(), groups })
+    }
+}
+
+const AGAIN: &str = "`folkmoot sweep EXPERIMENT --force` makes the tables anew";
+
+type Settings = Vec<Vec<Value>>;
+
+fn settings(section: &Section, seed: u64, path: &Path) -> Result<Settings, Error> {
+    section.design.settings(&section.axes, seed).map_err(|(found, _)| refusal(path, found, "the design of the sweep", AGAIN))
+}
+
+/// Each setting of the levers meets each world; refuses rows that say otherwise.
+fn compare(rows: &[&[String]], [levers, worlds]: &[Settings; 2], paths: &[&str], path: &Path) -> Result<(), Error> {
+    let all = levers.len() * worlds.len();
+    if rows.len() != all {
+        let found = format!("{} of its {all} rows", rows.len());
+        let hint = "constraints take rows out of a design; let a bound refer to another axis instead: `folkmoot sweep --help`";
+        return Err(refusal(path, found, "every row of the design", hint));
+    }
+    let planned = levers.iter().flat_map(|lever| worlds.iter().map(move |world| lever.iter().chain(world)));
+    for (values, row) in planned.zip(rows) {
+        if all_shown(paths, values) != **row {
+            let found = "rows that the design does not give; another version may have made them";
+            return Err(refusal(path, found, "the rows of the design", AGAIN));
+        }
+    }
+    Ok(())
+}
+
+/// The rows of the designed table, for each setting of the other.
+fn groups(experiment: &Experiment, [levers, worlds]: &[Settings; 2], is_levers: bool) -> Vec<Group> {
+    let (others, section) = if is_levers { (worlds, &experiment.worlds) } else { (levers, &experiment.levers) };
+    let n = worlds.len();
+    let group = |(place, values): (usize, &Vec<Value>)| {
+        let at: Vec<String> =
+            section.axes.iter().zip(values).map(|(axis, value)| format!("{} = {}", axis.path, value.shown())).collect();
+        // Each setting of the levers has a row in every world.
+        let rows =
+            if is_levers { (place..levers.len() * n).step_by(n).collect() } else { (place * n..(place + 1) * n).collect() };
+        Group { at: if others.len() > 1 { at.join(", ") } else { String::new() }, rows }
+    };
+    others.iter().enumerate().map(group).collect()
+}

@@ -1,0 +1,139 @@
+//! What people call an axis: as the author says, else by what this page knows, else its path in words.
+
+use std::collections::BTreeMap;
+
+/// Names of paths, by their ends; `*` stands for any word, and `{}` for what people call the first of these.
+#[rustfmt::skip]
+const KNOWN: &[(&str, &str)] = &[
+    ("route.*.when.cost_above", "cost that needs the {}"),
+    ("route.*.when.cost_at_most", "highest cost decided by the {}"),
+    ("optimistic.window", "time to object"),
+    ("optimistic.objections.seats", "objections needed"),
+    ("timelock.delay", "delay of payments"),
+    ("judging", "time to judge"),
+    ("judged_by", "who judges objections"),
+    ("route.*.consent.blocked_by", "objections that count in the {}"),
+    ("vote.cap", "cap on one vote"),
+    ("bodies.*.meets.every", "time between meetings of the {}"),
+    ("bodies.*.meets.attendance", "attendance of the {}"),
+    ("bodies.*.meets.slots", "requests per meeting of the {}"),
+    ("people.*.count", "members of the {}"),
+    ("people.*.attention", "requests read by the {}"),
+    ("people.*.context", "knowledge of the {}"),
+    ("people.*.pledge", "money of the {}"),
+    ("people.*.exit_threshold", "least mood of the {}"),
+    ("people.*.theta", "harm accepted by the {}"),
+    ("cells.*.work.arrivals", "requests of the {}"),
+    ("cells.*.members", "members of the {}"),
+    ("adversary.insiders.seats", "dishonest members"),
+    ("self_deal.share_of_pool", "share taken at a time"),
+    ("self_deal.every", "time between thefts"),
+    ("buy_weight.tokens", "tokens bought"),
+    ("flood.arrivals", "requests of a flood"),
+    ("exit.takes", "money taken along"),
+    ("exit.notice.length", "notice before leaving"),
+];
+
+/// Names of axes in the order of their paths, each of them once. `names` are what the author calls an end of a path, and what people call
+/// the parts of the scenario.
+pub fn called(paths: &[&str], names: &BTreeMap<String, String>) -> Vec<String> {
+    let all: Vec<String> = paths.iter().map(|path| own(path, names).unwrap_or_else(|| in_words(path, paths))).collect();
+    let unique = |(path, name): (&&str, &String)| {
+        let namesakes: Vec<&str> = paths.iter().zip(&all).filter(|(_, other)| *other == name).map(|(path, _)| *path).collect();
+        if namesakes.len() == 1 {
+            return name.clone();
+        }
+        let apart = apart(path, &namesakes).map(|word| names.get(word).cloned().unwrap_or_else(|| word.replace('_', " ")));
+        apart.map_or_else(|| in_words(path, paths), |word| format!("{name}, {word}"))
+    };
+    paths.iter().zip(&all).map(unique).collect()
+}
+
+/// The first word of a path that none of its namesakes has in that place.
+fn apart<'a>(path: &'a str, namesakes: &[&str]) -> Option<&'a str> {
+    let others = || namesakes.iter().filter(|other| **other != path);
+    path.split('.')
+        .enumerate()
+        .find(|(at, word)| others().all(|other| other.split('.').nth(*at) != Some(word)))
+        .map(|(_, word)| word)
+}
+
+fn own(path: &str, names: &BTreeMap<String, String>) -> Option<String> {
+    let said = names.iter().find(|(end, _)| ends_in(path, end));
+    said.map(|(_, name)| name.clone()).or_else(|| KNOWN.iter().find_map(|(end, words)| known(path, end, words, names)))
+}
+
+fn known(path: &str, end: &str, words: &str, names: &BTreeMap<String, String>) -> Option<String> {
+    let (path, end): (Vec<&str>, Vec<&str>) = (path.split('.').collect(), end.split('.').collect());
+    let tail = &path[path.len().checked_sub(end.len())?..];
+    let fits = tail.iter().zip(&end).all(|(word, wanted)| *wanted == "*" || word == wanted);
+    let owner = end.iter().position(|wanted| *wanted == "*").map_or("", |at| tail[at]);
+    let owner = names.get(owner).cloned().unwrap_or_else(|| owner.replace('_', " "));
+    fits.then(|| words.replace("{}", &owner))
+}
+
+/// The end of a path that no other has.
+fn in_words(path: &str, paths: &[&str]) -> String {
+    short(path, paths).replace(['.', '_'], " ")
+}
+
+/// The short name, and the word before it where it is a single word: `count` says less than `core.count`.
+pub fn two_words(path: &str, short: String) -> String {
+    if short.contains('.') {
+        return short;
+    }
+    let before = path[..path.len() - short.len()].trim_end_matches('.').rsplit('.').next().filter(|word| !word.is_empty());
+    before.map_or(short.clone(), |word| format!("{word}.{short}"))
+}
+
+/// Whether a path ends in these words, or is all of them.
+pub fn ends_in(path: &str, end: &str) -> bool {
+    path.strip_suffix(end).is_some_and(|rest| rest.is_empty() || rest.ends_with('.'))
+}
+
+/// The shortest end of a path, in whole words, that no other path has.
+pub fn short(path: &str, paths: &[&str]) -> String {
+    let words: Vec<&str> = path.split('.').collect();
+    let ends = (1..=words.len()).map(|n| words[words.len() - n..].join("."));
+    let mut own = ends.filter(|end| paths.iter().filter(|path| ends_in(path, end)).count() <= 1);
+    own.next().unwrap_or_else(|| path.to_owned())
+}
+
+/// The number of the axis that a word names: by its path, or an end of it that no other path has. `None` if there is none.
+///
+/// # Errors
+/// In words, when several paths end so.
+pub fn named(word: &str, paths: &[&str]) -> Result<Option<usize>, String> {
+    let mut matching = (0..paths.len()).filter(|&idx| ends_in(paths[idx], word));
+    match (matching.next(), matching.next()) {
+        (Some(_), Some(_)) => Err(format!("`{word}` is the end of several paths")),
+        (found, _) => Ok(found),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_author_names_first_then_this_page_then_the_path() {
+        let names = [("core", "core team"), ("vote.quorum", "votes that must be cast"), ("horizon", "years ahead")];
+        let names = names.map(|(end, name)| (end.to_owned(), name.to_owned())).into();
+        let paths = ["bodies.core.meets.every", "decisions.a.route.b.vote.quorum", "leverage.horizon", "space.purpose_drift"];
+        let expected = ["time between meetings of the core team", "votes that must be cast", "years ahead", "purpose drift"];
+        assert_eq!(called(&paths, &names), expected);
+    }
+
+    #[test]
+    fn two_axes_never_have_one_name() {
+        let paths = ["decisions.small.route.review.optimistic.window", "decisions.large.route.review.optimistic.window"];
+        let names = called(&paths, &BTreeMap::from([("large".to_owned(), "large grants".to_owned())]));
+        assert_eq!(names, ["time to object, small", "time to object, large grants"]);
+    }
+
+    #[test]
+    fn a_short_name_is_one_that_no_other_path_has() {
+        let paths = ["people.core.count", "people.partners.count", "seats"];
+        assert_eq!(paths.map(|path| short(path, &paths)), ["core.count", "partners.count", "seats"]);
+    }
+}

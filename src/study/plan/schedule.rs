@@ -1,0 +1,157 @@
+//! Which runs there are, in order: replicate by replicate, each at every point, so that a sweep that is stopped early has every
+//! point equally often.
+//!
+//! With a target there are rounds: all points to the least number, then those that need more, batch by batch. Which those are is
+//! decided by the rows so far, so a sweep that is taken up again decides the same.
+
+use super::replicates::{Look, Replicates};
+use super::round::{Job, Round};
+use super::{Plan, Shard};
+use crate::runs::Run;
+use folkmoot_base::stats::Kind;
+
+impl Plan {
+    /// Runs of the plan, or of one part of it, at most.
+    pub fn runs(&self, shard: Option<Shard>) -> u64 {
+        let (n, replicates) = (self.points.len() as u64, self.replicates.most());
+        match shard {
+            None => n * replicates,
+            Some(shard) if self.is_adaptive() => n.saturating_sub(shard.number).div_ceil(shard.of) * replicates,
+            Some(shard) => Round::dealt(n, shard, replicates).len(),
+        }
+    }
+}
+
+/// The runs of a sweep, or of one part of it.
+pub struct Schedule<'p> {
+    plan: &'p Plan,
+    /// Column of the target, and what kind of number it is.
+    target: Option<(usize, Kind)>,
+    round: Round,
+    /// Runs of it that are done.
+    done: u64,
+    /// Replicates that each point is run so far, or in this round; `None` for one that needs no more, or is another part's.
+    goals: Vec<Option<u64>>,
+    /// Values of the target, point by point.
+    values: Vec<Vec<f64>>,
+    /// Whether the interval was short at the last look.
+    short: Vec<bool>,
+    /// Points that ran out of replicates first.
+    not_reached: usize,
+    /// Points of the rows so far.
+    order: Vec<u32>,
+}
+
+impl<'p> Schedule<'p> {
+    /// The first round.
+    pub fn new(plan: &'p Plan, shard: Option<Shard>) -> Schedule<'p> {
+        let n = plan.points.len();
+        let (first, target) = match &plan.replicates {
+            Replicates::Fixed(n) => (*n, None),
+            Replicates::Until(target) => {
+                let column = plan.column(&target.metric).expect("the metric was looked up when the plan was made");
+                (target.min, Some((column, plan.columns[column].unit.kind())))
+            }
+        };
+        // With a target, whole points are dealt out.
+        let is_ours = |point: &u32| shard.is_none_or(|shard| u64::from(*point) % shard.of == shard.number);
+        let round = match shard {
+            Some(shard) if target.is_none() => Round::dealt(n as u64, shard, first),
+            _ => Round::of((0..n as u32).filter(is_ours).collect(), 0, first),
+        };
+        Schedule {
+            plan,
+            target,
+            round,
+            done: 0,
+            goals: (0..n as u32).map(|point| is_ours(&point).then_some(first)).collect(),
+            values: vec![Vec::new(); n],
+            short: vec![false; n],
+            not_reached: 0,
+            order: Vec::new(),
+        }
+    }
+
+    /// What is run.
+    pub fn plan(&self) -> &'p Plan {
+        self.plan
+    }
+
+    /// The round at hand.
+    pub fn round(&self) -> &Round {
+        &self.round
+    }
+
+    /// Runs of this round that are done.
+    pub fn done(&self) -> u64 {
+        self.done
+    }
+
+    /// Whether this round is done.
+    fn is_over(&self) -> bool {
+        self.done == self.round.len()
+    }
+
+    /// The point of each row so far.
+    pub fn order(&self) -> &[u32] {
+        &self.order
+    }
+
+    /// Points whose interval stayed longer than the target.
+    pub fn not_reached(&self) -> usize {
+        self.not_reached
+    }
+
+    /// The column of the target.
+    pub fn target(&self) -> Option<usize> {
+        self.target.map(|(column, _)| column)
+    }
+
+    /// Takes note of the row that has its turn, by its point and its value of the target.
+    pub fn see(&mut self, point: usize, target: Option<f64>) {
+        self.done += 1;
+        self.order.push(point as u32);
+        self.values[point].extend(target);
+    }
+
+    /// Takes note of the run that has its turn.
+    pub fn see_run(&mut self, run: &Run) {
+        self.see(run.point, self.target().and_then(|column| run.metrics[column]));
+    }
+
+    /// Whether this row is the one that has its turn; if so it is taken note of.
+    pub fn accept(&mut self, run: &Run) -> bool {
+        let has_more = !self.is_over() || self.next_round();
+        let is_due = |job: Job| job.point as usize == run.point && u64::from(job.replicate) == run.replicate;
+        let accepted = has_more && is_due(self.round.job(self.done));
+        if accepted {
+            self.see_run(run);
+        }
+        accepted
+    }
+
+    /// Lays out the next round once this one is done; `false` if there is none.
+    pub fn next_round(&mut self) -> bool {
+        assert!(self.is_over(), "a round is looked at when it is done");
+        let (Replicates::Until(target), Some((_, kind))) = (&self.plan.replicates, self.target) else { return false };
+        let (mut points, mut stretch) = (Vec::new(), None);
+        for point in 0..self.goals.len() {
+            let Some(so_far) = self.goals[point] else { continue };
+            self.goals[point] = match target.look(so_far, &self.values[point], kind, &mut self.short[point]) {
+                Look::More(goal) => {
+                    stretch = Some((so_far, goal));
+                    points.push(point as u32);
+                    Some(goal)
+                }
+                Look::Enough => None,
+                Look::NotReached => {
+                    self.not_reached += 1;
+                    None
+                }
+            };
+        }
+        let Some((from, to)) = stretch else { return false };
+        (self.round, self.done) = (Round::of(points, from, to), 0);
+        true
+    }
+}

@@ -1,0 +1,73 @@
+//! What is wrong with an experiment as a whole, said where the experiment says it.
+
+use super::axis::{Form, Levels, Value};
+use super::constraint::Constraint;
+use super::file::{Experiment, Instead};
+use super::points::Setting;
+use folkmoot_model::scenario::{Document, MOST_RUNS, Problem, Problems};
+use std::cmp::Reverse;
+
+/// The seed of every point is that of its axis, or one for all.
+pub fn refuse_two_seeds(experiment: &Experiment, instead: Instead) -> Result<(), Problems> {
+    let Some(axis) = experiment.axes().find(|axis| axis.path == "seed").filter(|_| experiment.top.seed.is_some()) else {
+        return Ok(());
+    };
+    let other = if instead.seed.is_some() { "by `--seed`" } else { "by `seed` at the top of the experiment" };
+    let message = format!("the seed is set twice: by this axis and {other}");
+    Err(experiment.document.problem(Some(axis.span.clone()), message).hint("leave one of the two out").into())
+}
+
+/// The problem of constraints that no point meets, at the one that leaves out the most.
+pub fn none_left(experiment: &Experiment, constraints: &[Constraint], all: &[Setting]) -> Problem {
+    let n = all.len();
+    let left_out = |at: usize| all.iter().filter(|setting| !constraints[at].holds(&setting.shown)).count();
+    let worst = (0..constraints.len()).map(|at| (left_out(at), at)).max_by_key(|(count, at)| (*count, Reverse(*at)));
+    let span = worst.map(|(_, at)| experiment.top.constraints[at].span());
+    let problem = experiment.document.problem(span, format!("none of {n} points meets the constraints"));
+    let count = worst.map_or(0, |(count, _)| count);
+    problem.hint(format!("this one leaves out {count} of them: take it out, or give its axes other values"))
+}
+
+/// Refuses more runs than anybody can wait for, or read.
+pub fn refuse_runs(document: &Document, points: usize, replicates: u64) -> Result<(), Problems> {
+    if replicates <= MOST_RUNS / points.max(1) as u64 {
+        return Ok(());
+    }
+    let message = format!("expected at most {MOST_RUNS} runs in all, found {replicates} replicates of {points} points");
+    Err(document.at("replicates", message).hint("an interval hardly gets shorter after some thousands").into())
+}
+
+/// Adds the problems of a point, once each, and put where the experiment says what is wrong.
+pub fn tell(problems: &mut Vec<Problem>, found: Problems, experiment: &Experiment, values: &[&Value]) {
+    for problem in found.0.into_iter().map(|problem| experiment.placed(problem)) {
+        let edited = |path: &str| problem.text.starts_with(&format!("--set {path}="));
+        let at = experiment.axes().zip(values).find(|(axis, _)| edited(&axis.path));
+        let problem = match at {
+            Some((axis, value)) => {
+                // A path that leads nowhere is wrong whatever stands there.
+                let in_path = problem.span.as_ref().is_some_and(|span| span.end <= "--set ".len() + axis.path.len());
+                let span = if in_path { axis.span.clone() } else { value.span.clone().unwrap_or(axis.span.clone()) };
+                if problems.iter().any(|known| known.span.as_ref() == Some(&span)) {
+                    // A law gives another wrong number at every point.
+                    continue;
+                }
+                let said = experiment.document.problem(Some(span), problem.message.clone());
+                let hint = match axis.levels {
+                    Levels::Drawn(_, Form { whole: false, unit: Some(_) }) if !in_path => {
+                        Some("add `whole = true` to the law: such numbers have no fractions".to_owned())
+                    }
+                    _ => problem.hint.clone(),
+                };
+                Problem { hint, ..said }
+            }
+            None => {
+                let point: Vec<String> =
+                    experiment.axes().zip(values).map(|(axis, value)| format!("{} = {}", axis.path, value.text)).collect();
+                Problem { message: format!("{} (at {})", problem.message, point.join(", ")), ..problem }
+            }
+        };
+        if !problems.contains(&problem) {
+            problems.push(problem);
+        }
+    }
+}

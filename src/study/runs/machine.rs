@@ -1,0 +1,113 @@
+//! What this machine can give: threads and memory. It decides whether anything is run, never what comes out.
+
+use crate::error::{Error, refusal};
+use folkmoot_model::scenario::in_bytes;
+use rayon::{ThreadPool, ThreadPoolBuildError, ThreadPoolBuilder};
+use std::io;
+use std::path::Path;
+use std::thread::sleep;
+use std::time::Duration;
+
+/// Starts threads: as many as asked for, or as the system has to give.
+///
+/// # Errors
+/// When it has none.
+pub fn threads(asked: usize) -> Result<ThreadPool, Error> {
+    // The name tells the panic hook of the command line that a panic is an answer, not a crash.
+    let start = |n| ThreadPoolBuilder::new().num_threads(n).thread_name(|_| "replicate".to_owned()).build();
+    let refused = |error: ThreadPoolBuildError| io::Error::other(error.to_string());
+    as_many_as_start(asked, start).map_err(|error| Error::io("start a thread", Path::new("this machine"))(refused(error)))
+}
+
+/// Times that one thread is tried for: those that were started in vain need a moment to end.
+const TRIES: usize = 20;
+
+/// Starts `asked` of something, or half as many, and so on to one.
+fn as_many_as_start<T, E>(asked: usize, start: impl Fn(usize) -> Result<T, E>) -> Result<T, E> {
+    let halves = std::iter::successors(Some(asked.max(1)), |n| (*n > 1).then_some(n / 2));
+    let mut tried = start(asked.max(1));
+    for n in halves.skip(1).chain([1; TRIES]) {
+        if tried.is_ok() {
+            break;
+        }
+        sleep(Duration::from_millis(10));
+        tried = start(n);
+    }
+    tried
+}
+
+/// How many runs this machine has memory for at a time, up to `most`, of so many bytes each.
+///
+/// # Errors
+/// When it is known to have less than one takes.
+pub fn room_for(most: usize, bytes: f64) -> Result<usize, Error> {
+    let Some(there) = memory().filter(|there| bytes * most as f64 > *there) else { return Ok(most) };
+    if bytes <= there {
+        return Ok((there / bytes) as usize);
+    }
+    let hint = "end other programs, or take a machine with more; `folkmoot check` says what makes a scenario large";
+    let expected = format!("{} of memory for one run", in_bytes(bytes));
+    Err(refusal(Path::new("this machine"), in_bytes(there), expected, hint))
+}
+
+/// Bytes that this process may still take; `None` where the system does not say, as only Linux does.
+fn memory() -> Option<f64> {
+    let read = |path: &str| std::fs::read_to_string(path).unwrap_or_default();
+    let status = read("/proc/self/status");
+    // What was asked for with `ulimit -v` counts addresses, used or not.
+    let limit = entry(&read("/proc/self/limits"), "Max address space").and_then(|limit| limit.parse::<f64>().ok());
+    let addresses = limit.zip(kilobytes(&status, "VmSize:")).map(|(limit, taken)| limit - taken);
+    let machine = read("/proc/meminfo");
+    let free = kilobytes(&machine, "MemAvailable:").map(|free| free + kilobytes(&machine, "SwapFree:").unwrap_or(0.0));
+    let left = [addresses, free, in_container(&read("/proc/self/cgroup"))].into_iter().flatten().reduce(f64::min);
+    left.map(|left| left.max(0.0))
+}
+
+/// What the containers around this process leave it: each counts what is in use, without files that it could let go of.
+fn in_container(groups: &str) -> Option<f64> {
+    let own = groups.lines().find_map(|line| line.strip_prefix("0::"))?;
+    let left = |group: &Path| {
+        let read = |name: &str| std::fs::read_to_string(Path::new("/sys/fs/cgroup").join(group).join(name)).ok();
+        let most = read("memory.max")?.trim().parse::<f64>().ok()?;
+        let taken = entry(&read("memory.stat")?, "anon ")?.parse::<f64>().ok()?;
+        Some(most - taken)
+    };
+    Path::new(own.trim_start_matches('/')).ancestors().filter_map(left).reduce(f64::min)
+}
+
+/// The first word behind a name at the beginning of a line.
+fn entry<'t>(text: &'t str, name: &str) -> Option<&'t str> {
+    text.lines().find_map(|line| line.strip_prefix(name))?.split_whitespace().next()
+}
+
+fn kilobytes(text: &str, name: &str) -> Option<f64> {
+    entry(text, name)?.parse::<f64>().ok().map(|number| number * 1024.0)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use std::cell::RefCell;
+
+    #[test]
+    fn a_system_that_is_short_of_threads_gives_fewer() {
+        for (has, asked, given, tries) in [(9, 9, Ok(9), 1), (3, 9, Ok(2), 3), (1, 9, Ok(1), 4), (0, 9, Err("none"), 4 + TRIES)] {
+            let tried = RefCell::new(0);
+            let start = |n| {
+                *tried.borrow_mut() += 1;
+                if n <= has { Ok(n) } else { Err("none") }
+            };
+            assert_eq!(as_many_as_start(asked, start), given, "{has} there");
+            assert_eq!(*tried.borrow(), tries, "{has} there");
+        }
+    }
+
+    #[test]
+    fn limits_are_read_as_linux_writes_them() {
+        let limits = "Limit                     Soft Limit           Hard Limit           Units     \n\
+                      Max address space         8192000000           unlimited            bytes     \n";
+        assert_eq!(entry(limits, "Max address space"), Some("8192000000"));
+        assert_eq!(kilobytes("MemTotal:  9 kB\nMemAvailable:   24 kB\n", "MemAvailable:"), Some(24_576.0));
+        assert_eq!(kilobytes("", "MemAvailable:"), None);
+    }
+}

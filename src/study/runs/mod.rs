@@ -1,0 +1,21 @@
+//! Replicates, one by one and on many threads, and what each is known by.
+//!
+//! ```text
+//!   jobs -> pool (any order, any threads) -> worker -> run -> order of the jobs again
+//! ```
+//!
+//! Nothing here changes a run or writes a file, and no value depends on threads or order.
+
+pub(crate) mod clock;
+pub(crate) mod identity;
+mod machine;
+mod ordered;
+mod replicate;
+
+pub use clock::Stopwatch;
+pub use identity::{Identity, run_id, seal, sha256};
+pub use ordered::{Order, Pool, in_order, in_order_within};
+pub use replicate::{Dates, Run, Status, Worker, said};
+
+/// Version of the model: results may only differ between two versions.
+pub const MODEL_VERSION: &str = env!("CARGO_PKG_VERSION");

@@ -1,0 +1,348 @@
+//! Jobs worked off by many threads in any order, and handed on one by one in plan order.
+//!
+//! ```text
+//!   threads claim jobs --> [ done, waiting for its turn ... at most WINDOW ] --> one taker, in order
+//! ```
+//!
+//! # Why
+//! A plain parallel map keeps every result until the end; the window keeps memory flat in the number of jobs.
+
+use super::machine;
+use crate::error::Error;
+use folkmoot_base::dice::Key;
+use rayon::ThreadPool;
+use std::collections::BTreeMap;
+use std::convert::Infallible;
+use std::ops::Range;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Condvar, Mutex, MutexGuard, PoisonError};
+
+/// Answers that may wait for their turn.
+const WINDOW: u64 = 256;
+
+/// How far the jobs being started may run ahead of the one handed on, jobs; shuffling moves a job by less than that.
+const AHEAD: u64 = WINDOW / 2;
+
+/// In which order jobs are started. It can change no result; that is what the second one is for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Order {
+    /// As planned.
+    Plan,
+    /// Shuffled within blocks, by this seed.
+    Shuffled(u64),
+}
+
+/// Who works, and until when.
+#[derive(Debug)]
+pub struct Pool<'a> {
+    threads: ThreadPool,
+    order: Order,
+    stop: &'a AtomicBool,
+}
+
+impl<'a> Pool<'a> {
+    /// Starts threads for `jobs`, which `stop` ends once it is true: nothing new is started then, and workers may give up. There are no
+    /// more of them than jobs, nor than the system has to give or memory for.
+    ///
+    /// * `bytes`: what one job takes of the memory, about.
+    ///
+    /// # Errors
+    /// When this machine has no thread to spare, or not the memory for one.
+    pub fn start(threads: usize, jobs: u64, bytes: f64, stop: &'a AtomicBool) -> Result<Pool<'a>, Error> {
+        let most = usize::try_from(jobs).unwrap_or(usize::MAX).clamp(1, threads.max(1));
+        Ok(Pool { threads: machine::threads(machine::room_for(most, bytes)?)?, order: Order::Plan, stop })
+    }
+
+    /// The same with jobs started in this order.
+    #[must_use]
+    pub fn ordered(self, order: Order) -> Pool<'a> {
+        Pool { order, ..self }
+    }
+
+    /// How many threads work.
+    pub fn size(&self) -> usize {
+        self.threads.current_num_threads()
+    }
+
+    /// Works off so many jobs and gives their answers in order; `None` if that was stopped, or a job was given up.
+    pub fn answers<T, W>(&self, jobs: u64, worker: impl Fn() -> W + Sync) -> Option<Vec<T>>
+    where
+        T: Send,
+        W: FnMut(u64) -> Option<T>,
+    {
+        let mut answers = Vec::new();
+        let Ok(taken) = in_order(0..jobs, self, worker, |answer| {
+            answers.push(answer);
+            Ok::<(), Infallible>(())
+        });
+        (taken == jobs).then_some(answers)
+    }
+
+    /// The threads, for work that is not done job by job.
+    pub fn threads(&self) -> &ThreadPool {
+        &self.threads
+    }
+}
+
+/// Works off `jobs`: each thread makes a worker, which answers a job or gives it up with `None`; `take` gets the answers in
+/// the order of the jobs, on the calling thread.
+///
+/// Returns how many were taken, counted from the first: all of them unless the work was stopped or a job was given up.
+///
+/// # Errors
+/// The first error of `take`. No job is started after it.
+pub fn in_order<T, W, E>(
+    jobs: Range<u64>,
+    pool: &Pool,
+    worker: impl Fn() -> W + Sync,
+    take: impl FnMut(T) -> Result<(), E>,
+) -> Result<u64, E>
+where
+    T: Send,
+    W: FnMut(u64) -> Option<T>,
+{
+    in_order_within(AHEAD, jobs, pool, worker, take)
+}
+
+/// The same with at most `ahead` jobs started before the one handed on, for answers that are large.
+///
+/// # Errors
+/// As [`in_order`].
+pub fn in_order_within<T, W, E>(
+    ahead: u64,
+    jobs: Range<u64>,
+    pool: &Pool,
+    worker: impl Fn() -> W + Sync,
+    take: impl FnMut(T) -> Result<(), E>,
+) -> Result<u64, E>
+where
+    T: Send,
+    W: FnMut(u64) -> Option<T>,
+{
+    let threads = &pool.threads;
+    let desk = Desk::new(jobs, threads.current_num_threads(), ahead);
+    threads.in_place_scope(|scope| {
+        for _ in 0..threads.current_num_threads() {
+            scope.spawn(|_| {
+                let _leaving = Leaving(&desk);
+                desk.work(pool, &mut worker());
+            });
+        }
+        let taken = desk.hand_on(take);
+        desk.change(|state| state.closed = true);
+        taken
+    })
+}
+
+/// What the threads share.
+struct Desk<T> {
+    jobs: Range<u64>,
+    ahead: u64,
+    state: Mutex<State<T>>,
+    changed: Condvar,
+}
+
+struct State<T> {
+    /// Jobs started.
+    claimed: u64,
+    /// Jobs handed on.
+    handed_on: u64,
+    /// Answers that wait for their turn, by position.
+    waiting: BTreeMap<u64, T>,
+    /// No job may be started any more.
+    closed: bool,
+    /// Threads that may still answer.
+    working: usize,
+}
+
+impl<T> Desk<T> {
+    fn new(jobs: Range<u64>, working: usize, ahead: u64) -> Desk<T> {
+        let state = State { claimed: 0, handed_on: 0, waiting: BTreeMap::new(), closed: false, working };
+        Desk { jobs, ahead, state: Mutex::new(state), changed: Condvar::new() }
+    }
+
+    fn len(&self) -> u64 {
+        self.jobs.end.saturating_sub(self.jobs.start)
+    }
+
+    /// A panic elsewhere leaves the state whole: nothing under the lock panics.
+    fn lock(&self) -> MutexGuard<'_, State<T>> {
+        self.state.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    fn wait<'g>(&self, state: MutexGuard<'g, State<T>>) -> MutexGuard<'g, State<T>> {
+        self.changed.wait(state).unwrap_or_else(PoisonError::into_inner)
+    }
+
+    fn work(&self, pool: &Pool, worker: &mut impl FnMut(u64) -> Option<T>) {
+        while let Some(position) = self.claim(pool) {
+            let answer = worker(self.jobs.start + position);
+            self.change(|state| {
+                state.closed |= answer.is_none();
+                state.waiting.extend(answer.map(|answer| (position, answer)));
+            });
+        }
+    }
+
+    /// The next position to work on; `None` when there is none left, or no more shall be started.
+    fn claim(&self, pool: &Pool) -> Option<u64> {
+        let mut state = self.lock();
+        loop {
+            if state.closed || state.claimed == self.len() || pool.stop.load(Ordering::Relaxed) {
+                return None;
+            }
+            if state.claimed < state.handed_on + self.ahead {
+                let claimed = state.claimed;
+                state.claimed += 1;
+                return Some(position_of(claimed, self.len(), pool.order));
+            }
+            state = self.wait(state);
+        }
+    }
+
+    fn hand_on<E>(&self, mut take: impl FnMut(T) -> Result<(), E>) -> Result<u64, E> {
+        let mut state = self.lock();
+        while state.handed_on < self.len() {
+            let turn = state.handed_on;
+            if let Some(answer) = state.waiting.remove(&turn) {
+                drop(state);
+                take(answer)?;
+                state = self.lock();
+                state.handed_on += 1;
+                self.changed.notify_all();
+            } else if state.working == 0 {
+                break;
+            } else {
+                state = self.wait(state);
+            }
+        }
+        Ok(state.handed_on)
+    }
+
+    /// Changes the state and tells all who wait for that.
+    fn change(&self, change: impl FnOnce(&mut State<T>)) {
+        change(&mut self.lock());
+        self.changed.notify_all();
+    }
+}
+
+/// Signs a thread off however it ends, so that the taker never waits for a thread that is gone.
+struct Leaving<'d, T>(&'d Desk<T>);
+
+impl<T> Drop for Leaving<'_, T> {
+    fn drop(&mut self) {
+        self.0.change(|state| state.working -= 1);
+    }
+}
+
+/// The position that is started as the `claimed`-th. Shuffling stays within blocks, so that the next one due is always among
+/// those that may be started.
+fn position_of(claimed: u64, len: u64, order: Order) -> u64 {
+    match order {
+        Order::Plan => claimed,
+        Order::Shuffled(seed) => {
+            let start = claimed - claimed % AHEAD;
+            let mut block: Vec<u64> = (start..len.min(start + AHEAD)).collect();
+            block.sort_by_key(|&position| Key(seed).nth(position).0);
+            block[(claimed - start) as usize]
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    static GO: AtomicBool = AtomicBool::new(false);
+
+    fn pool(threads: usize) -> Pool<'static> {
+        started(threads, &GO)
+    }
+
+    fn started(threads: usize, stop: &AtomicBool) -> Pool<'_> {
+        Pool::start(threads, u64::MAX, 0.0, stop).expect("a machine has threads to spare")
+    }
+
+    #[test]
+    fn threads_and_order_change_nothing() {
+        let expected: Vec<u64> = (0..1500).map(|job| job * job).collect();
+        for threads in [1, 2, 3, 8] {
+            for order in [Order::Plan, Order::Shuffled(1), Order::Shuffled(2)] {
+                let found = pool(threads).ordered(order).answers(1500, || |job| Some(job * job));
+                assert_eq!(found.as_ref(), Some(&expected), "{threads} threads, {order:?}");
+            }
+        }
+        assert_eq!(pool(2).answers(0, || Some), Some(Vec::new()));
+    }
+
+    #[test]
+    fn a_shuffle_starts_each_job_once() {
+        let mut started: Vec<u64> = (0..600).map(|claimed| position_of(claimed, 600, Order::Shuffled(9))).collect();
+        assert_ne!(started, (0..600).collect::<Vec<u64>>());
+        started.sort_unstable();
+        assert_eq!(started, (0..600).collect::<Vec<u64>>());
+    }
+
+    #[test]
+    fn what_runs_ahead_is_bounded() {
+        let most = std::sync::atomic::AtomicU64::new(0);
+        let handed_on = std::sync::atomic::AtomicU64::new(0);
+        let worker = || {
+            |job: u64| {
+                most.fetch_max(job - handed_on.load(Ordering::SeqCst).min(job), Ordering::SeqCst);
+                Some(job)
+            }
+        };
+        let pool = pool(4);
+        let taken = in_order(0..5000, &pool, worker, |_| {
+            handed_on.fetch_add(1, Ordering::SeqCst);
+            Ok::<(), ()>(())
+        });
+        assert_eq!(taken, Ok(5000));
+        assert!(most.into_inner() <= WINDOW);
+    }
+
+    #[test]
+    fn stopping_keeps_a_whole_beginning() {
+        for order in [Order::Plan, Order::Shuffled(4)] {
+            let stop = AtomicBool::new(false);
+            let pool = started(3, &stop).ordered(order);
+            let worker = || {
+                |job: u64| {
+                    if job == 700 {
+                        stop.store(true, Ordering::Relaxed);
+                    }
+                    (job != 700).then_some(job)
+                }
+            };
+            let mut seen = Vec::new();
+            let taken = in_order(0..100_000, &pool, worker, |job| {
+                seen.push(job);
+                Ok::<(), ()>(())
+            });
+            assert_eq!(taken, Ok(seen.len() as u64));
+            assert!(seen.len() <= 700 && seen.iter().enumerate().all(|(place, &job)| place as u64 == job));
+        }
+    }
+
+    #[test]
+    fn an_error_of_the_taker_ends_the_work() {
+        let pool = pool(2);
+        let taken = in_order(0..u64::MAX, &pool, || Some, |job| if job == 10 { Err("full") } else { Ok(()) });
+        assert_eq!(taken, Err("full"));
+    }
+
+    #[test]
+    fn a_thread_that_dies_is_not_waited_for() {
+        let pool = pool(2);
+        let died = std::panic::catch_unwind(std::panic::AssertUnwindSafe(|| {
+            in_order(
+                0..10,
+                &pool,
+                || |job| if job == 4 { panic!("a bug in the worker") } else { Some(job) },
+                |_| Ok::<(), ()>(()),
+            )
+        }));
+        assert!(died.is_err());
+    }
+}

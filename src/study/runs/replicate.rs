@@ -1,0 +1,310 @@
+//! One replicate: the loop that the caller owns, and what it leaves behind. A run that fails becomes a row, never an end.
+
+use super::Stopwatch;
+use folkmoot_model::engine::Simulation;
+use folkmoot_model::event::Event;
+use folkmoot_model::metrics::{Columns, Record};
+use folkmoot_model::scenario::{Scenario, overflows};
+use folkmoot_model::world::World;
+use serde::{Deserialize, Serialize};
+use std::any::Any;
+use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::time::Duration;
+
+/// How a run ended.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Status {
+    /// It reached the horizon.
+    Ok,
+    /// It panicked: an invariant was broken.
+    Panicked,
+    /// One of its values was infinite or not a number.
+    NonFinite,
+    /// It took longer than it was given. The only status that depends on the machine.
+    TimedOut,
+    /// It asks for more than one run may take, see [`folkmoot_model::scenario::MOST_MEMORY`]: it was not run, or given up when it did.
+    TooLarge,
+}
+
+impl Status {
+    /// Every status, in the order of its code in files.
+    pub const ALL: [Status; 5] = [Status::Ok, Status::Panicked, Status::NonFinite, Status::TimedOut, Status::TooLarge];
+
+    /// The word in `runs.csv`.
+    pub fn word(self) -> &'static str {
+        match self {
+            Status::Ok => "ok",
+            Status::Panicked => "panicked",
+            Status::NonFinite => "non_finite",
+            Status::TimedOut => "timed_out",
+            Status::TooLarge => "too_large",
+        }
+    }
+}
+
+/// What is kept of one replicate. A failed run has no values at all.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Run {
+    /// Its point among those of the experiment, from 0.
+    pub point: usize,
+    /// Its number, from 0.
+    pub replicate: u64,
+    /// How it ended.
+    pub status: Status,
+    /// One value per metric, in the order of [`Columns::all`].
+    pub metrics: Vec<Option<f64>>,
+    /// One value per reporting date and series metric, date by date.
+    pub series: Vec<Option<f64>>,
+    /// What to tell a person of a failed run; empty otherwise.
+    pub note: String,
+}
+
+/// Reporting dates: one every `report_every`, the first after that time, and the last day.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Dates {
+    len: u32,
+    /// Days between two.
+    every: f64,
+    /// The last day.
+    last: f64,
+}
+
+impl Dates {
+    /// Those of a scenario; none of one that is too large to be run.
+    pub fn of(scenario: &Scenario) -> Dates {
+        let (every, last) = (scenario.clock.days(scenario.report_every), scenario.clock.days(scenario.horizon));
+        let len = if scenario.too_large.is_some() { 0 } else { scenario.horizon.0.div_ceil(scenario.report_every.0.max(1)) };
+        Dates { len, every, last }
+    }
+
+    /// How many there are.
+    pub fn len(self) -> usize {
+        self.len as usize
+    }
+
+    /// Whether there are none.
+    pub fn is_empty(self) -> bool {
+        self.len == 0
+    }
+
+    /// Each in days since the start.
+    pub fn days(self) -> impl Iterator<Item = f64> + Clone {
+        (1..=self.len).map(move |n| (f64::from(n) * self.every).min(self.last))
+    }
+}
+
+/// Runs replicates one after the other, in the same buffers.
+pub struct Worker<'s> {
+    scenario: &'s Scenario,
+    columns: Columns,
+    stop: &'s AtomicBool,
+    /// Numbers of the columns that have a value at reporting dates; `None` for one that others have.
+    dated: Vec<Option<usize>>,
+    limit: Option<Duration>,
+    kept: Option<Kept<'s>>,
+}
+
+/// Buffers that go from one replicate to the next.
+struct Kept<'s> {
+    simulation: Simulation<'s>,
+    /// The same replicate with nobody leaning towards funders, where their pull is measured.
+    twin: Option<Simulation<'s>>,
+    record: Record<'s>,
+}
+
+impl<'s> Kept<'s> {
+    fn new(scenario: &'s Scenario, replicate: u64) -> Kept<'s> {
+        let twin = scenario.unmoved.as_deref().map(|unmoved| Simulation::new(unmoved, replicate));
+        Kept { simulation: Simulation::new(scenario, replicate), twin, record: Record::new(scenario) }
+    }
+
+    fn reset(&mut self, replicate: u64) {
+        self.simulation.reset(replicate);
+        self.twin.iter_mut().for_each(|twin| twin.reset(replicate));
+        self.record.reset();
+    }
+
+    fn step(&mut self) -> bool {
+        let Kept { simulation, twin, record } = self;
+        let stepped = simulation.step();
+        if stepped {
+            record.observe(simulation.world(), simulation.events());
+            if let Some(twin) = twin {
+                twin.step();
+                record.observe_twin(simulation.world(), twin.world());
+            }
+        }
+        stepped
+    }
+}
+
+impl<'s> Worker<'s> {
+    /// A worker for one thread. It gives up the run at hand when `stop` turns true.
+    pub fn new(scenario: &'s Scenario, stop: &'s AtomicBool) -> Worker<'s> {
+        let columns = Columns::of(scenario);
+        let dated = columns.all().enumerate().filter(|(_, column)| column.has_series()).map(|(number, _)| Some(number)).collect();
+        Worker { scenario, columns, stop, dated, limit: None, kept: None }
+    }
+
+    /// The same without values at reporting dates.
+    #[must_use]
+    pub fn without_series(self) -> Worker<'s> {
+        self.with_series(Vec::new())
+    }
+
+    /// The same with values of these columns at reporting dates, by their numbers; `None` stands for one that this scenario lacks.
+    #[must_use]
+    pub fn with_series(self, dated: Vec<Option<usize>>) -> Worker<'s> {
+        Worker { dated, ..self }
+    }
+
+    /// The same with at most so much time for each run.
+    #[must_use]
+    pub fn with_limit(self, limit: Option<Duration>) -> Worker<'s> {
+        Worker { limit, ..self }
+    }
+
+    /// Runs one replicate; `None` if it was given up.
+    pub fn run(&mut self, replicate: u64) -> Option<Run> {
+        self.run_watched(replicate, &mut |_, _| {})
+    }
+
+    /// The same, showing the world and the events of every tick to `watch`.
+    pub fn run_watched(&mut self, replicate: u64, watch: &mut dyn FnMut(&World, &[Event])) -> Option<Run> {
+        let blank = Run {
+            point: 0,
+            replicate,
+            status: Status::Ok,
+            metrics: vec![None; self.columns.all().len()],
+            series: vec![None; self.dated.len() * Dates::of(self.scenario).len()],
+            note: String::new(),
+        };
+        guarded(&blank, |run| self.simulate(run, watch))
+    }
+
+    /// Fills `run` and says how it ended, with what to tell of one that failed; `None` if it was given up. The buffers are kept only
+    /// if it came to its end.
+    fn simulate(&mut self, run: &mut Run, watch: &mut dyn FnMut(&World, &[Event])) -> Option<(Status, String)> {
+        if let Some(problem) = &self.scenario.too_large {
+            return Some((Status::TooLarge, problem.message.clone()));
+        }
+        let clock = self.limit.map(|limit| (Stopwatch::start(), limit));
+        let mut kept = match self.kept.take() {
+            Some(mut kept) => {
+                kept.reset(run.replicate);
+                kept
+            }
+            None => Kept::new(self.scenario, run.replicate),
+        };
+        let every = self.scenario.report_every.0.max(1);
+        let mut series = run.series.iter_mut();
+        let mut ticks = 0;
+        while kept.step() {
+            watch(kept.simulation.world(), kept.simulation.events());
+            ticks += 1;
+            if ticks % every == 0 || ticks == self.scenario.horizon.0 {
+                let value = |number: &Option<usize>| self.columns.at((*number)?).at_date(&kept.record);
+                self.dated.iter().zip(&mut series).for_each(|(number, place)| *place = value(number));
+            }
+            if self.stop.load(Ordering::Relaxed) {
+                return None;
+            }
+            let open = kept.simulation.world().n_open();
+            if overflows(self.scenario.demand.parties, open) {
+                let most = "and every party keeps something for each: more than a run may take";
+                return Some((Status::TooLarge, format!("{open} proposals were open at a time, {most}")));
+            }
+            if let Some((_, limit)) = clock.filter(|(clock, limit)| clock.elapsed() >= *limit) {
+                return Some((Status::TimedOut, format!("not at its end after {} s", limit.as_secs_f64())));
+            }
+        }
+        self.columns.all().zip(&mut run.metrics).for_each(|(column, value)| *value = column.value(&kept.record));
+        self.kept = Some(kept);
+        Some(self.bad_value(run).map_or((Status::Ok, String::new()), |note| (Status::NonFinite, note)))
+    }
+
+    fn bad_value(&self, run: &Run) -> Option<String> {
+        let bad = |value: &Option<f64>| value.is_some_and(|value| !value.is_finite());
+        let of_run = run.metrics.iter().position(bad);
+        let of_series = || self.dated[run.series.iter().position(bad)? % self.dated.len()];
+        of_run.or_else(of_series).map(|number| format!("`{}` is not a finite number", self.columns.at(number).id))
+    }
+}
+
+/// Runs `simulate` on a blank run, which stays blank if that fails; a panic is a failure like others.
+fn guarded(blank: &Run, simulate: impl FnOnce(&mut Run) -> Option<(Status, String)>) -> Option<Run> {
+    let mut run = blank.clone();
+    let ended = catch_unwind(AssertUnwindSafe(|| simulate(&mut run)));
+    let (status, note) = ended.unwrap_or_else(|payload| Some((Status::Panicked, said(payload.as_ref()))))?;
+    Some(if status == Status::Ok { run } else { Run { status, note, ..blank.clone() } })
+}
+
+/// What a panic said.
+pub fn said(payload: &(dyn Any + Send)) -> String {
+    let text = payload.downcast_ref::<&str>().copied().or_else(|| payload.downcast_ref::<String>().map(String::as_str));
+    text.unwrap_or("no message").to_owned()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// A run of four metrics, and two values at each of two dates.
+    fn blank() -> Run {
+        Run { point: 0, replicate: 3, status: Status::Ok, metrics: vec![None; 4], series: vec![None; 4], note: String::new() }
+    }
+
+    #[test]
+    fn the_last_day_is_a_date_whether_or_not_a_period_ends_on_it() {
+        for (every, expected) in [("7 days", 105), ("73 days", 10), ("730 days", 1)] {
+            let text = include_str!("../../../scenarios/partnership.toml")
+                .replace("\"7 days\"\nreplicates", &format!("\"{every}\"\nreplicates"));
+            let scenario = Scenario::parse("dates", &text).expect("a shipped scenario with another period");
+            let dates: Vec<f64> = Dates::of(&scenario).days().collect();
+            assert_eq!((dates.len(), Dates::of(&scenario).len()), (expected, expected), "{every}");
+            assert!(dates.is_sorted() && dates.last().is_some_and(|day| (day - 730.0).abs() < 1e-9), "{every}: {dates:?}");
+        }
+    }
+
+    #[test]
+    fn a_panic_becomes_a_row_without_values() {
+        let panicked = guarded(&blank(), |run| {
+            run.metrics[0] = Some(1.0);
+            panic!("money is not conserved at tick {}", 7);
+        });
+        let expected = Run { status: Status::Panicked, note: "money is not conserved at tick 7".to_owned(), ..blank() };
+        assert_eq!(panicked, Some(expected));
+    }
+
+    #[test]
+    fn a_value_that_is_not_finite_is_found_in_metrics_and_at_dates() {
+        let scenario = Scenario::load("../../scenarios/partnership.toml").expect("a shipped scenario");
+        let stop = AtomicBool::new(false);
+        let worker = Worker::new(&scenario, &stop).with_series(vec![Some(2), None]);
+        assert_eq!(worker.bad_value(&blank()), None);
+        for value in [f64::NAN, f64::INFINITY, f64::NEG_INFINITY].map(Some) {
+            let (of_run, of_series) = (vec![value, None, None, None], vec![None, None, value, None]);
+            for run in [Run { metrics: of_run, ..blank() }, Run { series: of_series, ..blank() }] {
+                assert!(worker.bad_value(&run).is_some_and(|note| note.ends_with("is not a finite number")));
+            }
+        }
+    }
+
+    #[test]
+    fn a_run_without_time_becomes_a_row_without_values() {
+        let scenario = Scenario::load("../../scenarios/partnership.toml").expect("a shipped scenario");
+        let stop = AtomicBool::new(false);
+        let run = |limit| Worker::new(&scenario, &stop).with_limit(limit).run(3).expect("nobody gives it up");
+        let cut = run(Some(Duration::ZERO));
+        assert_eq!((cut.status, cut.note.as_str()), (Status::TimedOut, "not at its end after 0 s"));
+        assert!(cut.metrics.iter().chain(&cut.series).all(Option::is_none));
+        assert_eq!(run(Some(Duration::from_secs(600))), run(None));
+    }
+
+    #[test]
+    fn a_run_that_was_given_up_is_no_row() {
+        assert_eq!(guarded(&blank(), |_| None), None);
+    }
+}
