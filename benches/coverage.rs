@@ -11,7 +11,7 @@
 //! what its row promises.
 
 use folkmoot::dice::{Dice, Key, Purpose, Stream};
-use folkmoot::discovery::{Cases, Input, Patience, Search, Values, Wanted, discover};
+use folkmoot::discovery::{Cases, Criterion, Input, Patience, Search, Values, discover};
 use folkmoot::experiment::sensitivity::sensitivity;
 use folkmoot::experiment::sweep::{Request, sweep};
 use folkmoot::experiment::{How, Progress};
@@ -402,7 +402,7 @@ fn estimated(seeds: u64, design: &str, measures: &[(Measure, Promise)]) -> Vec<R
 fn boxes(seeds: u64) -> Vec<Row> {
     const SEARCH: Search = Search {
         patience: Patience { alpha: 0.05, least: 0.05 },
-        wanted: Wanted::Balance,
+        wanted: Criterion::Balance,
         most: 1,
         held_back: 0.3,
         level: 0.05,

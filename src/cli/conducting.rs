@@ -48,7 +48,7 @@ enum SeriesArg {
 
 /// How a result folder is filled; the same for every verb that fills one.
 #[derive(clap::Args)]
-pub struct Filling {
+pub struct FolderArgs {
     /// How tables are written: as CSV, or as Parquet too
     #[arg(long, value_enum, default_value_t)]
     pub format: FormatArg,
@@ -63,7 +63,7 @@ pub struct Filling {
     pub force: bool,
 }
 
-impl Filling {
+impl FolderArgs {
     /// With all cores, for as long as it takes.
     pub fn how<'a>(&self, command: &'a str, out: &'a Path) -> How<'a> {
         let mode = match (self.resume, self.force) {
@@ -81,7 +81,7 @@ impl Filling {
 
 /// Who runs, and for how long.
 #[derive(clap::Args)]
-pub struct Running {
+pub struct WorkArgs {
     /// Threads; they change no result [default: one per core]
     #[arg(long, value_name = "T")]
     pub threads: Option<NonZeroUsize>,
@@ -89,10 +89,10 @@ pub struct Running {
     #[arg(long, value_name = "SECONDS", value_parser = seconds)]
     pub time_limit: Option<Duration>,
     #[command(flatten)]
-    pub filling: Filling,
+    pub filling: FolderArgs,
 }
 
-impl Running {
+impl WorkArgs {
     /// All that it says.
     pub fn how<'a>(&self, command: &'a str, out: &'a Path) -> How<'a> {
         How { threads: self.threads(), limit: self.time_limit, ..self.filling.how(command, out) }

@@ -7,7 +7,7 @@ use crate::stats::{Interval, Method, Sight, Summary};
 use crate::tables::Measure;
 
 /// A metric at all settings.
-pub struct Found<'f> {
+pub struct Evidence<'f> {
     /// What it is.
     pub measure: &'f Measure,
     /// One per setting.
@@ -20,7 +20,7 @@ pub struct Found<'f> {
     pub settings: &'f [Vec<String>],
 }
 
-impl Found<'_> {
+impl Evidence<'_> {
     /// A setting in words.
     fn words(&self, setting: usize) -> String {
         let parts = self.levers.iter().zip(&self.settings[setting]);
@@ -53,7 +53,7 @@ pub fn missing(id: &str, [known, all]: [usize; 2], more: &str) -> Option<String>
 const ALIKE: f64 = 0.1;
 
 /// The same of a metric at all settings, with the two that differ most where they differ a lot.
-pub fn warning(found: &Found) -> Option<String> {
+pub fn warning(found: &Evidence) -> Option<String> {
     let share = |setting: &usize| found.runs[*setting][0] as f64 / found.runs[*setting][1].max(1) as f64;
     let by_share = |a: &usize, b: &usize| share(a).total_cmp(&share(b));
     let (least, most) = ((0..found.runs.len()).min_by(by_share)?, (0..found.runs.len()).max_by(by_share)?);
@@ -64,7 +64,7 @@ pub fn warning(found: &Found) -> Option<String> {
 }
 
 /// The sentence, and what to mind, a line each.
-pub fn lines(found: &Found) -> String {
+pub fn lines(found: &Evidence) -> String {
     let warning = warning(found).map_or_else(String::new, |warning| format!("warning: {warning}\n"));
     format!("{}\n{warning}", sentence(found))
 }
@@ -75,7 +75,7 @@ pub fn can_be_told(sights: &[Sight]) -> bool {
 }
 
 /// What settings do to the metric.
-fn sentence(found: &Found) -> String {
+fn sentence(found: &Evidence) -> String {
     let (Measure { id, unit, better, .. }, n) = (found.measure, found.sights.len());
     let Some(ends) = found.ends() else { return format!("{id}: no run has a value.") };
     if n == 1 {
@@ -119,7 +119,7 @@ fn sentence(found: &Found) -> String {
 }
 
 /// The setting whose mean lies furthest from the best, if it can be told from it.
-fn worst(found: &Found) -> Option<usize> {
+fn worst(found: &Evidence) -> Option<usize> {
     let sign = found.measure.better.more().map(|more| if more { 1.0 } else { -1.0 })?;
     let score = |setting: &usize| found.sights[*setting].summary.map_or(f64::INFINITY, |summary| sign * summary.mean);
     let last = (0..found.sights.len()).min_by(|a, b| score(a).total_cmp(&score(b)))?;
@@ -149,7 +149,7 @@ mod tests {
         let cells: Vec<Vec<String>> = (0..settings.len()).map(|setting| vec![setting.to_string()]).collect();
         let runs: Vec<[usize; 2]> = settings.iter().map(|values| [values.len(); 2]).collect();
         let measure = Measure { id: "m".to_owned(), unit: Some(Unit::Count), better, definition: String::new() };
-        sentence(&Found { measure: &measure, sights: &sights, runs: &runs, levers: &["a"], settings: &cells })
+        sentence(&Evidence { measure: &measure, sights: &sights, runs: &runs, levers: &["a"], settings: &cells })
     }
 
     #[test]

@@ -1,6 +1,6 @@
 //! `folkmoot merge`: the parts of a sweep, put together to the bytes of the whole.
 
-use super::conducting::Filling;
+use super::conducting::FolderArgs;
 use super::{Failure, sweep};
 use crate::experiment::sweep::{Parts, Request};
 use crate::plan::{Instead, Plan};
@@ -27,7 +27,7 @@ pub struct Args {
     #[arg(long, value_name = "DIR")]
     out: Option<PathBuf>,
     #[command(flatten)]
-    filling: Filling,
+    filling: FolderArgs,
     /// Print one JSON object instead of words, as `sweep` does
     #[arg(long)]
     pub json: bool,

@@ -5,7 +5,7 @@ use super::line::Line;
 use super::telling::{self, Narrow};
 use super::{Failure, talk, words};
 use crate::experiment::origin::{Origin, each_line};
-use crate::experiment::verify::{Again, Difference, Found, Row, header};
+use crate::experiment::verify::{Again, Agreement, Difference, Row, header};
 use crate::folder::{Manifest, RUNS, SHARDS};
 use crate::runs::{Run, Status};
 use crate::scenario::Scenario;
@@ -72,7 +72,7 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     };
     let text = if args.json { as_json(&origin, &row, &made, &found) } else { in_words(args, &origin, &row, &made, &found) };
     talk::print(&text)?;
-    Ok(ExitCode::from(if matches!(found, Found::Differs(_)) { 1 } else { 0 }))
+    Ok(ExitCode::from(if matches!(found, Agreement::Differs(_)) { 1 } else { 0 }))
 }
 
 /// The row of the run, and the folder that holds it.
@@ -144,7 +144,7 @@ fn below(folder: &Path) -> Vec<PathBuf> {
     found
 }
 
-fn in_words(args: &Args, origin: &Origin, row: &Row, made: &Run, found: &Found) -> String {
+fn in_words(args: &Args, origin: &Origin, row: &Row, made: &Run, found: &Agreement) -> String {
     let id = row.text.get(..16).unwrap_or(&row.text);
     let point = &origin.layout.stems[made.point].point;
     let mut text = format!("{}, run {id}: replicate {} of point {point}\n", origin.manifest.name, made.replicate);
@@ -157,9 +157,9 @@ fn in_words(args: &Args, origin: &Origin, row: &Row, made: &Run, found: &Found) 
     text += &words::of_one(&origin.plan.columns, &made.metrics);
     let line = format!("line {} of {}", row.line, origin.folder.join(RUNS).display());
     text += &match found {
-        Found::Same => format!("\nIt came out as {line} says, byte for byte.\n"),
-        Found::OutOfTime => format!("\n{} says that it ran out of time.\n", capital(&line)),
-        Found::Differs(Difference { column, expected, found, .. }) => {
+        Agreement::Same => format!("\nIt came out as {line} says, byte for byte.\n"),
+        Agreement::OutOfTime => format!("\n{} says that it ran out of time.\n", capital(&line)),
+        Agreement::Differs(Difference { column, expected, found, .. }) => {
             format!("\nIt came out otherwise than {line} says: column {column}: expected `{expected}`, found `{found}`\n")
         }
     };
@@ -171,7 +171,7 @@ fn in_words(args: &Args, origin: &Origin, row: &Row, made: &Run, found: &Found) 
     text + &format!("Its story: {}\n", story.0)
 }
 
-fn as_json(origin: &Origin, row: &Row, made: &Run, found: &Found) -> String {
+fn as_json(origin: &Origin, row: &Row, made: &Run, found: &Agreement) -> String {
     let metrics = origin.plan.columns.iter().zip(&made.metrics).map(|(column, value)| (column.id.clone(), json!(value)));
     let axes = origin.axes(made.point).into_iter().map(|(path, value)| (path.to_owned(), json!(value)));
     let object = json!({
@@ -183,7 +183,7 @@ fn as_json(origin: &Origin, row: &Row, made: &Run, found: &Found) -> String {
         "note": made.note,
         "axes": axes.collect::<Map<String, Value>>(),
         "metrics": metrics.collect::<Map<String, Value>>(),
-        "same": !matches!(found, Found::Differs(_)),
+        "same": !matches!(found, Agreement::Differs(_)),
     });
     format!("{object}\n")
 }

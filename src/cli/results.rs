@@ -4,7 +4,7 @@ use super::figures::once;
 use super::{Failure, talk};
 use crate::error::Error;
 use crate::export::Drawing;
-use crate::folder::{Left, leave};
+use crate::folder::{Delivery, leave};
 use crate::metrics::Better;
 use crate::plan::REPORTED;
 use crate::scenario::nearest_or_all;
@@ -87,7 +87,7 @@ pub fn warn_of_changed(folder: &Path, tables: &Tables) {
 /// Leaves files that are made from results beside them, and tells which, and which had been there. An answer does not wait for them:
 /// where they cannot be written, that is said too. Gives whether they could.
 pub fn write<N: AsRef<str>>(folder: &Path, files: &[(N, Vec<u8>)], force: bool) -> bool {
-    let Some(Left { written, kept, .. }) = left(folder, files, force) else { return false };
+    let Some(Delivery { written, kept, .. }) = left(folder, files, force) else { return false };
     let list = |paths: &[PathBuf]| paths.iter().map(|path| path.display().to_string()).collect::<Vec<String>>().join(", ");
     if !written.is_empty() {
         talk::say(&format!("written: {}", list(&written)));
@@ -99,7 +99,7 @@ pub fn write<N: AsRef<str>>(folder: &Path, files: &[(N, Vec<u8>)], force: bool) 
 }
 
 /// The same without a word of what went well.
-pub fn left<N: AsRef<str>>(folder: &Path, files: &[(N, Vec<u8>)], force: bool) -> Option<Left> {
+pub fn left<N: AsRef<str>>(folder: &Path, files: &[(N, Vec<u8>)], force: bool) -> Option<Delivery> {
     match leave(folder, files, force) {
         Ok(left) => {
             say_aside(&left.aside);

@@ -1,11 +1,11 @@
 //! `folkmoot run`: one scenario, many replicates, a result folder and a summary in plain words.
 
-use super::conducting::{self, Running, STOP};
+use super::conducting::{self, STOP, WorkArgs};
 use super::line::Line;
 use super::progress::Bar;
 use super::scenario::{self, Edit};
 use super::{EXIT_CODES, Failure, talk, words};
-use crate::experiment::{BESIDE, Ended, Request, conduct};
+use crate::experiment::{BESIDE, Conclusion, Request, conduct};
 use crate::runs::Identity;
 use crate::scenario::{MOST_RUNS, Scenario};
 use std::path::{Path, PathBuf};
@@ -51,7 +51,7 @@ pub struct Args {
     #[arg(long = "set", value_name = "PATH=VALUE", value_parser = scenario::edit)]
     sets: Vec<Edit>,
     #[command(flatten)]
-    running: Running,
+    running: WorkArgs,
     /// Print every metric of the whole organisation, not only ten
     #[arg(long)]
     all: bool,
@@ -78,9 +78,9 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let typed = args.scenario.to_string_lossy();
     bar.end(|_| Identity::of(&scenario.resolved).point, &out);
     let (finished, already) = match ended? {
-        Ended::Finished(finished) => (finished, false),
-        Ended::Already(finished) => (finished, true),
-        Ended::Stopped(runs) => {
+        Conclusion::Finished(finished) => (finished, false),
+        Conclusion::Already(finished) => (finished, true),
+        Conclusion::Stopped(runs) => {
             let but = if runs.total() == replicates { ", but not all without the rule that the question is about" } else { "" };
             let hint = conducting::way_on(args.running.filling.force);
             return Err(conducting::interrupted(runs.total(), &format!("{replicates} runs{but}"), &out, &hint));

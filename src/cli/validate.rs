@@ -1,7 +1,7 @@
 //! `folkmoot validate`: published numbers against what is answered here.
 
 use super::{Failure, WRONG_REQUEST, figures, talk};
-use crate::validate::{self, Answered, Fared, Malformed, Mismatch, Observed, Plan};
+use crate::validate::{self, Basis, Coverage, Mismatch, Observation, Plan, VectorError};
 use serde_json::{Value, json};
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -43,7 +43,7 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
         Failure::wrong(&file, &error.to_string(), expected, "`--vectors FILE` names it")
     })?;
     let malformed =
-        |error: &Malformed| Failure::wrong(&format!("{file}: {}", error.place), &error.found, &error.expected, &error.hint);
+        |error: &VectorError| Failure::wrong(&format!("{file}: {}", error.place), &error.found, &error.expected, &error.hint);
     let vectors = validate::read(&text).map_err(|error| malformed(&error))?;
     let fared = validate::validate(&vectors, Some(Plan::USUAL)).map_err(|error| malformed(&error))?;
     talk::print(&if args.json { format!("{}\n", as_json(&fared)) } else { as_text(&fared) })?;
@@ -58,12 +58,12 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     Ok(if failed { ExitCode::FAILURE } else { ExitCode::SUCCESS })
 }
 
-fn sums(fared: &[Fared]) -> [usize; 3] {
-    let sum = |of: fn(&Fared) -> usize| fared.iter().map(of).sum();
+fn sums(fared: &[Coverage]) -> [usize; 3] {
+    let sum = |of: fn(&Coverage) -> usize| fared.iter().map(of).sum();
     [sum(|kind| kind.n_passed), sum(|kind| kind.n_failed), sum(|kind| kind.n_not_covered)]
 }
 
-fn as_text(fared: &[Fared]) -> String {
+fn as_text(fared: &[Coverage]) -> String {
     let header = ["kind", "answered by", "passed", "failed", "not covered", ""].map(str::to_owned);
     let rows = fared.iter().map(|kind| {
         let count = |n: usize| if n == 0 { "-".to_owned() } else { n.to_string() };
@@ -82,25 +82,25 @@ fn as_text(fared: &[Fared]) -> String {
 }
 
 /// What answers, and what there is to say of it.
-fn told(fared: &Fared) -> (&'static str, String) {
+fn told(fared: &Coverage) -> (&'static str, String) {
     match fared.answered {
-        Answered::Rule => ("rule", String::new()),
-        Answered::Theory => ("theory", String::new()),
-        Answered::Engine if fared.n_lived == 0 => ("engine", "closed form only".to_owned()),
-        Answered::Engine => ("engine", lived(fared)),
-        Answered::NotCovered(why) => ("nothing", why.to_owned()),
+        Basis::Rule => ("rule", String::new()),
+        Basis::Theory => ("theory", String::new()),
+        Basis::Engine if fared.n_lived == 0 => ("engine", "closed form only".to_owned()),
+        Basis::Engine => ("engine", lived(fared)),
+        Basis::NotCovered(why) => ("nothing", why.to_owned()),
     }
 }
 
-fn lived(fared: &Fared) -> String {
+fn lived(fared: &Coverage) -> String {
     let n = fared.observed.iter().map(|observed| observed.n).min().unwrap_or(0);
-    let widest = fared.observed.iter().map(Observed::gap).fold(0.0, f64::max);
+    let widest = fared.observed.iter().map(Observation::gap).fold(0.0, f64::max);
     let asked = fared.n_passed + fared.n_failed;
     let lived = if fared.n_lived == asked { "run".to_owned() } else { format!("run for {} of {asked}", fared.n_lived) };
     format!("{lived}: seed {}, n = {n} or more, at most {widest:.1} standard errors off", Plan::USUAL.seed)
 }
 
-fn as_json(fared: &[Fared]) -> Value {
+fn as_json(fared: &[Coverage]) -> Value {
     let kinds = fared.iter().map(|kind| {
         let (by, note) = told(kind);
         json!({

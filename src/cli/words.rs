@@ -3,7 +3,7 @@
 use super::answer::answer;
 use super::figures::{aligned, count, full, is_percent, suffix, value};
 use super::telling::wrapped;
-use crate::experiment::Finished;
+use crate::experiment::RunResults;
 use crate::folder::Finding;
 use crate::metrics::{Column, Unit};
 use crate::runs::MODEL_VERSION;
@@ -56,7 +56,7 @@ const CAUSES: [(&str, &str, [(&str, &str); 3]); 2] = [
 
 /// The whole summary for people: what came out of the scenario, with the line to paste; `all` metrics of the whole organisation, or the
 /// first that a newcomer asks for.
-pub fn in_words(finished: &Finished, scenario: &Scenario, again: &str, all: bool) -> String {
+pub fn in_words(finished: &RunResults, scenario: &Scenario, again: &str, all: bool) -> String {
     let mut text = format!("{}\n", scenario.name);
     if !scenario.question.is_empty() {
         text += &format!("{}\n", scenario.question);
@@ -117,7 +117,7 @@ fn by_question<const N: usize>(rows: &[(&str, [String; N])]) -> String {
 }
 
 /// Name, value, interval, what it is.
-fn row(finding: &Finding, finished: &Finished) -> [String; 4] {
+fn row(finding: &Finding, finished: &RunResults) -> [String; 4] {
     let metric = &finding.metric;
     let name = format!("  {}", metric.id);
     let definition = metric.definition.clone();
@@ -157,7 +157,7 @@ fn interval(unit: Unit, summary: &Summary) -> String {
 }
 
 /// The summary as one object.
-pub fn as_json(finished: &Finished, scenario: &Scenario) -> String {
+pub fn as_json(finished: &RunResults, scenario: &Scenario) -> String {
     let object = Object {
         scenario: &scenario.name,
         seed: in_json(scenario.seed),

@@ -1,8 +1,8 @@
 //! Equilibria and dynamics of people: volunteers, cascades, opinions, bribes, runs.
 
-use super::Malformed;
+use super::VectorError;
 use super::exact::{Signed, long};
-use super::given::Given;
+use super::input::Input;
 use super::kinds::Kind;
 use folkmoot_base::power::{self, Fraction};
 use folkmoot_base::theory::{bank, bribes, cascade, influence, opinions, volunteers};
@@ -28,12 +28,12 @@ pub(super) const KINDS: &[Kind] = &[
     Kind::theory("delegation.star_harm", star_harm),
 ];
 
-fn volunteer_dilemma(given: &Given) -> Result<Value, Malformed> {
+fn volunteer_dilemma(given: &Input) -> Result<Value, VectorError> {
     let found = volunteers::volunteers(given.get("n")?.count()?, given.get("cost_over_benefit")?.real()?);
     Ok(json!({ "p_volunteer": found.each, "p_nobody": found.nobody }))
 }
 
-fn threshold_volunteer(given: &Given) -> Result<Value, Malformed> {
+fn threshold_volunteer(given: &Input) -> Result<Value, VectorError> {
     let (n, needed) = (given.get("n")?.count()?, given.get("needed")?);
     let k = needed.count()?;
     if k == 0 || k > n {
@@ -47,20 +47,20 @@ fn threshold_volunteer(given: &Given) -> Result<Value, Malformed> {
     }))
 }
 
-fn inspection_game(given: &Given) -> Result<Value, Malformed> {
+fn inspection_game(given: &Input) -> Result<Value, VectorError> {
     let real = |key: &str| given.get(key)?.real();
     let found = volunteers::inspection(real("c")?, real("b")?, real("g")?, real("P")?);
     Ok(json!({ "p_cheat": found.cheats, "p_inspect": found.inspects }))
 }
 
-fn granovetter(given: &Given) -> Result<Value, Malformed> {
+fn granovetter(given: &Input) -> Result<Value, VectorError> {
     Ok(json!({ "final": cascade::joined(&given.get("thresholds")?.wholes()?) }))
 }
 
 /// Thresholds are shares; a mean above 1 says that they are in percent, and so are the answers.
-fn granovetter_normal(given: &Given) -> Result<Value, Malformed> {
+fn granovetter_normal(given: &Input) -> Result<Value, VectorError> {
     let mean = given.get("mean")?;
-    let (value, sds) = (mean.real()?, given.get("sds")?.each(Given::real)?);
+    let (value, sds) = (mean.real()?, given.get("sds")?.each(Input::real)?);
     let whole = if value > 1.0 { 100.0 } else { 1.0 };
     if !(0.0..whole).contains(&value) || value <= 0.0 {
         return Err(mean.refused("a mean between nobody and everybody", "25 % is 0.25, or 25"));
@@ -69,15 +69,15 @@ fn granovetter_normal(given: &Given) -> Result<Value, Malformed> {
     Ok(json!({ "critical_sd": whole * cascade::critical_sd(value / whole), "fixed_points": fixed }))
 }
 
-fn degroot(given: &Given) -> Result<Value, Malformed> {
+fn degroot(given: &Input) -> Result<Value, VectorError> {
     let trust = given.get("T")?;
-    let share = |entry: &Given| entry.exact().map(|share| Fraction { num: share.num.into(), den: share.den.into() });
+    let share = |entry: &Input| entry.exact().map(|share| Fraction { num: share.num.into(), den: share.den.into() });
     let rows = trust.each(|row| row.each(share))?;
     let hint = "nobody may listen to less or more than one whole, and somebody must be heard by all in the end";
     let found =
         influence::influence(&rows).ok_or_else(|| trust.refused("a square of rows that add up to 1, with one limit", hint))?;
     let first = given.get("x0")?;
-    let opinions = first.each(Given::real)?;
+    let opinions = first.each(Input::real)?;
     if opinions.len() != found.len() {
         return Err(first.refused("one opinion for each row", "as many as there are rows"));
     }
@@ -85,13 +85,13 @@ fn degroot(given: &Given) -> Result<Value, Malformed> {
     Ok(json!({ "influence": found.iter().map(Fraction::to_string).collect::<Vec<String>>(), "consensus": consensus }))
 }
 
-fn hegselmann_krause(given: &Given) -> Result<Value, Malformed> {
+fn hegselmann_krause(given: &Input) -> Result<Value, VectorError> {
     const LIMIT: usize = 100_000;
     let update = given.get("update")?;
     if !update.text()?.starts_with("synchronous") {
         return Err(update.refused("a synchronous update", "everybody moves at once"));
     }
-    let first = given.get("x0")?.each(Given::signed)?;
+    let first = given.get("x0")?.each(Input::signed)?;
     let reach = given.get("confidence")?;
     let reach =
         Some(reach.signed()?).filter(|reach| !reach.negative).ok_or_else(|| reach.refused("a number from 0", "a distance"))?;
@@ -111,18 +111,18 @@ fn hegselmann_krause(given: &Given) -> Result<Value, Malformed> {
     Ok(json!({ "cluster_sizes": ended.sizes, "cluster_positions": ended.positions, "steps_until_fixed": ended.steps }))
 }
 
-fn odd(n: &Given) -> Result<u32, Malformed> {
+fn odd(n: &Input) -> Result<u32, VectorError> {
     let voters = n.count()?;
     if voters % 2 == 1 { Ok(voters) } else { Err(n.refused("an odd number", "a tie has no answer here")) }
 }
 
-fn groseclose_snyder(given: &Given) -> Result<Value, Malformed> {
+fn groseclose_snyder(given: &Input) -> Result<Value, VectorError> {
     let n = odd(&given.get("n")?)?;
     let found = bribes::supermajority(n, given.get("rival_budget")?.real()?, given.get("intensity")?.real()?);
     Ok(json!({ "min_total_bribe": found.cost, "coalition": found.members, "minimal_winning_cost": found.bare_cost }))
 }
 
-fn pivotal_contract(given: &Given) -> Result<Value, Malformed> {
+fn pivotal_contract(given: &Input) -> Result<Value, VectorError> {
     let n = odd(&given.get("n")?)?;
     let found = bribes::pivotal_contract(n, given.get("theta")?.real()?, given.get("eps")?.real()?);
     Ok(json!({
@@ -141,12 +141,12 @@ enum Attack {
     Block,
 }
 
-fn minimum_stake(given: &Given) -> Result<Value, Malformed> {
+fn minimum_stake(given: &Input) -> Result<Value, VectorError> {
     let attacks =
         [("active_for_quorum", Attack::Carry), ("optimistic", Attack::SlipThrough), ("optimistic_block", Attack::Block)];
     // A file may state the whole setting whichever price it asks for.
-    let tokens = |key: &str| given.optional(key, Given::tokens);
-    let ratio = given.optional("min_veto_ratio_ppm", Given::whole)?.map(|num| Ratio { num, den: 1_000_000 });
+    let tokens = |key: &str| given.optional(key, Input::tokens);
+    let ratio = given.optional("min_veto_ratio_ppm", Input::whole)?.map(|num| Ratio { num, den: 1_000_000 });
     let (quorum, against, honest) = (tokens("quorum")?, tokens("honest_against")?, tokens("honest_veto_power")?);
     let threshold = tokens("total")?.zip(ratio).map(|(total, ratio)| ratio.ceil_of_tokens(total));
     let rule = given.get("rule")?;
@@ -166,23 +166,23 @@ fn minimum_stake(given: &Given) -> Result<Value, Malformed> {
     told.ok_or_else(|| rule.refused(needs, "add what the rule needs"))
 }
 
-fn concave_power_share(given: &Given) -> Result<Value, Malformed> {
+fn concave_power_share(given: &Input) -> Result<Value, VectorError> {
     let real = |key: &str| given.get(key)?.real();
     let share = bribes::power_share(given.get("high_fraction")?.chance()?, real("budget_ratio")?, real("alpha")?);
     Ok(json!({ "high_group_share": share }))
 }
 
-fn minority_threshold(given: &Given) -> Result<Value, Malformed> {
+fn minority_threshold(given: &Input) -> Result<Value, VectorError> {
     let real = |key: &str| given.get(key)?.real();
     Ok(json!({ "threshold": bribes::minority_threshold(real("options_split")?, real("alpha")?) }))
 }
 
-fn sybil_gain(given: &Given) -> Result<Value, Malformed> {
+fn sybil_gain(given: &Input) -> Result<Value, VectorError> {
     let real = |key: &str| given.get(key)?.real();
     Ok(json!({ "gain": bribes::gain_from_splitting(real("wallets")?, real("alpha")?) }))
 }
 
-fn diamond_dybvig(given: &Given) -> Result<Value, Malformed> {
+fn diamond_dybvig(given: &Input) -> Result<Value, VectorError> {
     let real = |key: &str| given.get(key)?.real();
     let found = bank::contract(given.get("early_fraction")?.chance()?, real("R")?, real("crra_gamma")?);
     Ok(json!({
@@ -193,7 +193,7 @@ fn diamond_dybvig(given: &Given) -> Result<Value, Malformed> {
     }))
 }
 
-fn star_harm(given: &Given) -> Result<Value, Malformed> {
+fn star_harm(given: &Input) -> Result<Value, VectorError> {
     let leaves = given.get("leaves")?.few()?;
     let centre = given.get("p_center")?.chance()?;
     let mut voters = vec![given.get("p_leaf")?.chance()?; leaves];

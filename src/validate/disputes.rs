@@ -1,8 +1,8 @@
 //! Disputes: claims with money behind them, and juries that may be appealed to.
 
-use super::Malformed;
+use super::VectorError;
 use super::exact::{gain, long};
-use super::given::{Given, Names};
+use super::input::{Input, Names};
 use super::kinds::Kind;
 use super::live::ticks;
 use folkmoot_base::power::Fraction;
@@ -20,7 +20,7 @@ pub(super) const KINDS: &[Kind] = &[
     Kind::rule("escalation.kleros_payout", kleros_payout),
 ];
 
-fn reality(given: &Given) -> Result<Value, Malformed> {
+fn reality(given: &Input) -> Result<Value, VectorError> {
     let (mut people, mut answers) = (Names::default(), Names::default());
     let mut history: Vec<Answer> = Vec::new();
     for entry in given.get("history")?.list()? {
@@ -33,7 +33,7 @@ fn reality(given: &Given) -> Result<Value, Malformed> {
         history.push(answer);
     }
     let last = answers.number(given.get("final_answer")?.text()?);
-    let fee = given.optional("claim_fee", Given::tokens)?.unwrap_or(0);
+    let fee = given.optional("claim_fee", Input::tokens)?.unwrap_or(0);
     let mut paid = vec![0; people.0.len()];
     let kept = |bond: u128| bond.checked_div(fee).unwrap_or(0);
     bonds::pay_out(&history, last, given.get("bounty")?.tokens()?, kept, |who, amount| paid[who as usize] += amount);
@@ -41,11 +41,11 @@ fn reality(given: &Given) -> Result<Value, Malformed> {
 }
 
 /// An assertion is a claim that is answered once: the asserter's money is for it, the disputer's against it.
-fn uma(given: &Given) -> Result<Value, Malformed> {
+fn uma(given: &Input) -> Result<Value, VectorError> {
     let whole = |key: &str| given.get(key)?.whole();
     let (bond, fee) = (given.get("bond")?.tokens()?, Ratio { num: whole("burn_percent")?, den: 100 });
     let expiration = whole("expiration")?;
-    let dispute_at = given.optional("dispute_at", Given::whole)?;
+    let dispute_at = given.optional("dispute_at", Input::whole)?;
     let (now, is_true) = (whole("settle_at")?, given.get("oracle_truth")?.truth()?);
     // The claim with what is left of its window at a moment.
     let claim = |at: u64| {
@@ -68,7 +68,7 @@ fn uma(given: &Given) -> Result<Value, Malformed> {
 }
 
 /// A case moves up once, after a round of enough jurors; what its upper court does after as many of its own is not told, so it stays there.
-fn kleros_rounds(given: &Given) -> Result<Value, Malformed> {
+fn kleros_rounds(given: &Input) -> Result<Value, VectorError> {
     let whole = |key: &str| given.get(key)?.whole();
     let (fee, parent_fee, for_jump) = (Money(whole("fee")?), Money(whole("parent_fee")?), whole("jurors_for_jump")?);
     let (jurors, appeals) = (u32::try_from(whole("initial_jurors")?).ok(), u8::try_from(given.get("appeals")?.count()?).ok());
@@ -94,10 +94,10 @@ fn kleros_rounds(given: &Given) -> Result<Value, Malformed> {
 /// What one round pays once the case is over: jurors who voted otherwise than it ended, or not at all, lose their stake to those who voted
 /// so, who share the fees too. Where nobody did, the governor gets the fees. After a tie all who voted keep their stake and have their
 /// seat's part of the fees.
-fn kleros_payout(given: &Given) -> Result<Value, Malformed> {
+fn kleros_payout(given: &Input) -> Result<Value, VectorError> {
     let tokens = |key: &str| given.get(key)?.tokens();
     let votes = given.get("votes")?.each(|vote| if vote.is_null() { Ok(None) } else { vote.text().map(Some) })?;
-    let last = given.optional("final_choice", Given::text)?.filter(|choice| *choice != "tie");
+    let last = given.optional("final_choice", Input::text)?.filter(|choice| *choice != "tie");
     let is_right = |vote: &Option<&str>| vote.is_some() && (last.is_none() || *vote == last);
     let (n, n_right) = (votes.len() as u64, votes.iter().filter(|vote| is_right(vote)).count() as u64);
     let (stake, fees) = (tokens("juror_at_stake")?, tokens("round_fees")?);

@@ -1,7 +1,7 @@
 //! Lido's dual governance.
 
-use super::Malformed;
-use super::given::Given;
+use super::VectorError;
+use super::input::Input;
 use super::kinds::Kind;
 use folkmoot_base::rules::dual_governance::machine::Machine;
 use folkmoot_base::rules::dual_governance::{Config, WHOLE};
@@ -14,7 +14,7 @@ pub(super) const KINDS: &[Kind] = &[
     Kind::rule("dual_governance.bounds", bounds),
 ];
 
-fn config(given: &Given) -> Result<Config, Malformed> {
+fn config(given: &Input) -> Result<Config, VectorError> {
     let config = given.get("config")?;
     let seconds = |key: &str| config.get(key)?.whole();
     // The time in which those who left are sorted out says nothing of what is asked here.
@@ -41,22 +41,22 @@ fn config(given: &Given) -> Result<Config, Malformed> {
     Ok(read)
 }
 
-fn dynamic_timelock(given: &Given) -> Result<Value, Malformed> {
+fn dynamic_timelock(given: &Input) -> Result<Value, VectorError> {
     Ok(json!({ "duration_s": config(given)?.timelock(given.get("support_e18")?.whole()?) }))
 }
 
-fn withdraw_delay(given: &Given) -> Result<Value, Malformed> {
+fn withdraw_delay(given: &Input) -> Result<Value, VectorError> {
     Ok(json!({ "delay_s": config(given)?.withdraw_delay(given.get("rage_quit_round")?.whole()?) }))
 }
 
-fn trace(given: &Given) -> Result<Value, Malformed> {
+fn trace(given: &Input) -> Result<Value, VectorError> {
     // Words for the reader: one transition a step, strict comparisons of time.
     given.find("semantics");
     let mut machine = Machine::new(config(given)?);
     let mut states = Vec::new();
     for step in given.get("steps")?.list()? {
         let now = step.get("t")?.whole()?;
-        let all_out = step.optional("rage_quit_finalized", Given::truth)?.unwrap_or(false);
+        let all_out = step.optional("rage_quit_finalized", Input::truth)?.unwrap_or(false);
         machine.step(now, step.get("support_e18")?.whole()?, all_out);
         states.push(json!({
             "t": now,
@@ -73,7 +73,7 @@ fn trace(given: &Given) -> Result<Value, Malformed> {
 ///
 /// # Source
 /// Runtime Verification, design review of lidofinance/dual-governance, parts 1 and 2.
-fn bounds(given: &Given) -> Result<Value, Malformed> {
+fn bounds(given: &Input) -> Result<Value, VectorError> {
     let config = config(given)?;
     let (undisturbed, cooldown) = (config.proposal_min_timelock + 1, config.cooldown + 1);
     let shortest = config.min_active + config.deactivation + 2;

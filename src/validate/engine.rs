@@ -1,9 +1,9 @@
-//! Kinds that the engine can live through: their closed forms. The runs are in [`super::lived`].
+//! Kinds that the engine can live through: their closed forms. The runs are in [`super::simulation`].
 
-use super::Malformed;
-use super::given::Given;
+use super::VectorError;
+use super::input::Input;
 use super::kinds::Kind;
-use super::lived;
+use super::simulation;
 use folkmoot_base::math;
 use folkmoot_base::theory::active_vote::{self, Voter};
 use folkmoot_base::theory::meeting::Meetings;
@@ -13,22 +13,22 @@ use folkmoot_base::units::Ratio;
 use serde_json::{Value, json};
 
 pub(super) const KINDS: &[Kind] = &[
-    Kind::engine("endtoend.optimistic_pass_rate", optimistic).lived(lived::optimistic),
-    Kind::engine("endtoend.active_vote_pass_rate", active).lived(lived::active),
-    Kind::engine("endtoend.escalation_latency", escalated).lived(lived::escalated),
-    Kind::engine("quorum.poisson_binomial", quorum).lived(lived::quorum),
-    Kind::engine("jury.condorcet", jury).lived(lived::jury),
-    Kind::engine("behaviour.bounded_attention", bounded_attention).lived(lived::bounded_attention),
-    Kind::engine("capture.sortition_panel", sortition_panel).lived(lived::sortition_panel),
-    Kind::engine("queue.mmc", mmc).lived(lived::mmc),
-    Kind::engine("queue.md1", md1).lived(lived::md1),
-    Kind::engine("queue.review_window", review_window).lived(lived::review_window),
-    Kind::engine("queue.periodic_meeting", periodic_meeting).lived(lived::periodic_meeting),
-    Kind::engine("queue.slotted_capacity", slotted_capacity).lived(lived::slotted_capacity),
+    Kind::engine("endtoend.optimistic_pass_rate", optimistic).lived(simulation::optimistic),
+    Kind::engine("endtoend.active_vote_pass_rate", active).lived(simulation::active),
+    Kind::engine("endtoend.escalation_latency", escalated).lived(simulation::escalated),
+    Kind::engine("quorum.poisson_binomial", quorum).lived(simulation::quorum),
+    Kind::engine("jury.condorcet", jury).lived(simulation::jury),
+    Kind::engine("behaviour.bounded_attention", bounded_attention).lived(simulation::bounded_attention),
+    Kind::engine("capture.sortition_panel", sortition_panel).lived(simulation::sortition_panel),
+    Kind::engine("queue.mmc", mmc).lived(simulation::mmc),
+    Kind::engine("queue.md1", md1).lived(simulation::md1),
+    Kind::engine("queue.review_window", review_window).lived(simulation::review_window),
+    Kind::engine("queue.periodic_meeting", periodic_meeting).lived(simulation::periodic_meeting),
+    Kind::engine("queue.slotted_capacity", slotted_capacity).lived(simulation::slotted_capacity),
 ];
 
 /// Two lists of the same members.
-fn paired<A: Copy, B: Copy>(given: &Given, a: &[A], b: &[B]) -> Result<Vec<(A, B)>, Malformed> {
+fn paired<A: Copy, B: Copy>(given: &Input, a: &[A], b: &[B]) -> Result<Vec<(A, B)>, VectorError> {
     if a.len() == b.len() {
         Ok(a.iter().copied().zip(b.iter().copied()).collect())
     } else {
@@ -36,8 +36,8 @@ fn paired<A: Copy, B: Copy>(given: &Given, a: &[A], b: &[B]) -> Result<Vec<(A, B
     }
 }
 
-fn optimistic(given: &Given) -> Result<Value, Malformed> {
-    let reviewers = paired(given, &given.get("weights")?.wholes()?, &given.get("p_veto")?.each(Given::chance)?)?;
+fn optimistic(given: &Input) -> Result<Value, VectorError> {
+    let reviewers = paired(given, &given.get("weights")?.wholes()?, &given.get("p_veto")?.each(Input::chance)?)?;
     let share = Ratio { num: given.get("min_veto_ratio_ppm")?.whole()?, den: 1_000_000 };
     let (rate, window) = (given.get("arrival_rate")?.amount()?, given.get("window")?.amount()?);
     let passes = optimistic_review::passes(&reviewers, share);
@@ -51,9 +51,9 @@ fn optimistic(given: &Given) -> Result<Value, Malformed> {
     }))
 }
 
-fn active(given: &Given) -> Result<Value, Malformed> {
-    let turnout = paired(given, &given.get("weights")?.wholes()?, &given.get("turnout")?.each(Given::chance)?)?;
-    let voters = paired(given, &turnout, &given.get("p_yes")?.each(Given::chance)?)?;
+fn active(given: &Input) -> Result<Value, VectorError> {
+    let turnout = paired(given, &given.get("weights")?.wholes()?, &given.get("turnout")?.each(Input::chance)?)?;
+    let voters = paired(given, &turnout, &given.get("p_yes")?.each(Input::chance)?)?;
     let voters: Vec<Voter> = voters.into_iter().map(|((weight, turnout), yes)| Voter { weight, turnout, yes }).collect();
     let rates = active_vote::pass_rates(&voters, given.get("quorum_fraction")?.exact()?);
     Ok(json!({
@@ -63,11 +63,11 @@ fn active(given: &Given) -> Result<Value, Malformed> {
     }))
 }
 
-fn escalated(given: &Given) -> Result<Value, Malformed> {
+fn escalated(given: &Input) -> Result<Value, VectorError> {
     let (window, second) = (given.get("window")?.amount()?, given.get("second_stage")?.amount()?);
     let veto = given.get("p_veto")?;
     let blocks = veto.chance()?;
-    let second_passes = given.optional("p_second_pass", Given::chance)?;
+    let second_passes = given.optional("p_second_pass", Input::chance)?;
     let is_converted = given.get("mode")?.word(&[("convert", true), ("resubmit", false)])?;
     let found = if is_converted {
         let passes = second_passes.ok_or_else(|| given.refused("`p_second_pass`", "a vote that follows needs its chance"))?;
@@ -84,17 +84,17 @@ fn escalated(given: &Given) -> Result<Value, Malformed> {
     }))
 }
 
-fn quorum(given: &Given) -> Result<Value, Malformed> {
-    let holders = paired(given, &given.get("weights")?.wholes()?, &given.get("turnout")?.each(Given::chance)?)?;
+fn quorum(given: &Input) -> Result<Value, VectorError> {
+    let holders = paired(given, &given.get("weights")?.wholes()?, &given.get("turnout")?.each(Input::chance)?)?;
     Ok(json!({ "p_quorum": poisson_binomial::reaches(&holders, given.get("quorum")?.whole()?) }))
 }
 
-fn jury(given: &Given) -> Result<Value, Malformed> {
+fn jury(given: &Input) -> Result<Value, VectorError> {
     let n = given.get("n")?.count()?;
     Ok(json!({ "p_majority_correct": binomial::at_least(n, given.get("p")?.chance()?, n / 2 + 1) }))
 }
 
-fn bounded_attention(given: &Given) -> Result<Value, Malformed> {
+fn bounded_attention(given: &Input) -> Result<Value, VectorError> {
     let count = |key: &str| given.get(key)?.count();
     let detects = given.get("detect")?.chance()?;
     let found =
@@ -102,7 +102,7 @@ fn bounded_attention(given: &Given) -> Result<Value, Malformed> {
     Ok(json!({ "p_unread": found.unread, "p_bad_passes": found.bad_passes }))
 }
 
-fn sortition_panel(given: &Given) -> Result<Value, Malformed> {
+fn sortition_panel(given: &Input) -> Result<Value, VectorError> {
     let count = |key: &str| given.get(key)?.count();
     let found = sortition::panel(count("population")?, count("captured")?, count("panel")?);
     let found = found
@@ -120,29 +120,29 @@ fn told(queue: Queue) -> Value {
     })
 }
 
-fn stable<T>(given: &Given, found: Option<T>) -> Result<T, Malformed> {
+fn stable<T>(given: &Input, found: Option<T>) -> Result<T, VectorError> {
     found.ok_or_else(|| {
         given.refused("a queue that is served faster than it fills", "at a load of 1 and above there are no means")
     })
 }
 
-fn mmc(given: &Given) -> Result<Value, Malformed> {
+fn mmc(given: &Input) -> Result<Value, VectorError> {
     let (rate, service) = (given.get("arrival_rate")?.amount()?, given.get("service_rate")?.amount()?);
     stable(given, servers::exponential(rate, service, given.get("servers")?.count()?)).map(told)
 }
 
-fn md1(given: &Given) -> Result<Value, Malformed> {
+fn md1(given: &Input) -> Result<Value, VectorError> {
     stable(given, servers::fixed(given.get("arrival_rate")?.amount()?, given.get("service_time")?.amount()?)).map(told)
 }
 
-fn review_window(given: &Given) -> Result<Value, Malformed> {
+fn review_window(given: &Input) -> Result<Value, VectorError> {
     // It never fills up, so that the number in review is Poisson.
     let (rate, window) = (given.get("arrival_rate")?.amount()?, given.get("window")?.amount()?);
     let mean = rate * window;
     Ok(json!({ "mean_latency": window, "mean_in_flight": mean, "var_in_flight": mean, "p_empty": math::exp(-mean) }))
 }
 
-fn meetings(given: &Given) -> Result<Meetings, Malformed> {
+fn meetings(given: &Input) -> Result<Meetings, VectorError> {
     let slots = given.get("capacity_per_meeting")?;
     Ok(Meetings {
         every: given.get("period")?.amount()?,
@@ -153,7 +153,7 @@ fn meetings(given: &Given) -> Result<Meetings, Malformed> {
     })
 }
 
-fn periodic_meeting(given: &Given) -> Result<Value, Malformed> {
+fn periodic_meeting(given: &Input) -> Result<Value, VectorError> {
     let meetings = meetings(given)?;
     Ok(json!({
         "mean_latency_if_unbounded": meetings.wait_for_meeting(),
@@ -163,7 +163,7 @@ fn periodic_meeting(given: &Given) -> Result<Value, Malformed> {
     }))
 }
 
-fn slotted_capacity(given: &Given) -> Result<Value, Malformed> {
+fn slotted_capacity(given: &Input) -> Result<Value, VectorError> {
     let meetings = meetings(given)?;
     let backlog = stable(given, meetings.backlog())?;
     Ok(json!({

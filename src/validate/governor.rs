@@ -1,10 +1,10 @@
 //! Governors of tokens, event by event: contracts keep the book of who did what and when, and the rules that simulations run say what it
 //! comes to.
 
-use super::Malformed;
+use super::VectorError;
 use super::accounts::Accounts;
 use super::exact::long;
-use super::given::Given;
+use super::input::Input;
 use super::kinds::Kind;
 use super::live::{Unit, ticks};
 use super::trace::Trace;
@@ -67,7 +67,7 @@ struct Proposal<'v> {
 }
 
 impl<'v> Proposal<'v> {
-    fn new(given: &Given, vote: Vote, electorate: Weight) -> Result<Proposal<'v>, Malformed> {
+    fn new(given: &Input, vote: Vote, electorate: Weight) -> Result<Proposal<'v>, VectorError> {
         let params = given.get("params")?;
         let snapshot = given.get("propose_at")?.whole()?.saturating_add(params.get("voting_delay")?.whole()?);
         Ok(Proposal {
@@ -77,8 +77,8 @@ impl<'v> Proposal<'v> {
             count: Count::default(),
             memory: Memory::default(),
             voters: BTreeSet::new(),
-            timelock: params.optional("timelock_delay", Given::whole)?.map(|delay| Timelock::of(ticks(delay))),
-            grace: params.optional("grace_period", Given::whole)?,
+            timelock: params.optional("timelock_delay", Input::whole)?.map(|delay| Timelock::of(ticks(delay))),
+            grace: params.optional("grace_period", Input::whole)?,
             queued: None,
             executed: false,
             canceled: false,
@@ -148,7 +148,7 @@ impl<'v> Proposal<'v> {
     }
 
     /// Leads it through everything that happens to it.
-    fn lead(&mut self, given: &Given<'v>, accounts: &Accounts<'v>, unit: Unit) -> Result<Value, Malformed> {
+    fn lead(&mut self, given: &Input<'v>, accounts: &Accounts<'v>, unit: Unit) -> Result<Value, VectorError> {
         let acts = Trace::read(given, |event| match event.find("op") {
             Some(op) => op.word(ACTS),
             None => {
@@ -172,16 +172,16 @@ impl<'v> Proposal<'v> {
 /// OpenZeppelin's own denominator of a quorum.
 const PERCENT: u64 = 100;
 
-fn openzeppelin(given: &Given) -> Result<Value, Malformed> {
+fn openzeppelin(given: &Input) -> Result<Value, VectorError> {
     let (params, accounts) = (given.get("params")?, Accounts::read(given)?);
-    let tokens = |key: &str| params.optional(key, Given::tokens);
+    let tokens = |key: &str| params.optional(key, Input::tokens);
     let (fixed, supply, enough) = (tokens("quorum_abs")?, tokens("supply_at_snapshot")?, tokens("super_quorum_abs")?);
     let amounts: Vec<u128> = [fixed, supply, enough].into_iter().flatten().collect();
     let (unit, held) = accounts.unit(given, &amounts)?;
     let electorate = Weight(supply.map_or(held, |supply| unit.weight(supply)).0.max(1));
     let share = Ratio::new(
-        params.optional("quorum_num", Given::whole)?.unwrap_or(0),
-        params.optional("quorum_den", Given::whole)?.unwrap_or(PERCENT),
+        params.optional("quorum_num", Input::whole)?.unwrap_or(0),
+        params.optional("quorum_den", Input::whole)?.unwrap_or(PERCENT),
     );
     let share = share.ok_or_else(|| params.refused("a `quorum_den` above 0", "OpenZeppelin's own is 100"))?;
     let of_all = |votes: u128| Ratio { num: unit.weight(votes).0, den: electorate.0 };
@@ -198,14 +198,14 @@ fn openzeppelin(given: &Given) -> Result<Value, Malformed> {
         rounding,
         early: enough.map_or(Early::Never, |votes| Early::Super(of_all(votes))),
         late: params
-            .optional("late_quorum_extension", Given::whole)?
+            .optional("late_quorum_extension", Input::whole)?
             .map_or(Late::Never, |time| Late::QuorumExtends(ticks(time))),
         ..Vote::plain(Some(period), Quorum::ForAndAbstain(share), Majority::Half)
     };
     Proposal::new(given, vote, electorate)?.lead(given, &accounts, unit)
 }
 
-fn compound(given: &Given) -> Result<Value, Malformed> {
+fn compound(given: &Input) -> Result<Value, VectorError> {
     let (params, accounts) = (given.get("params")?, Accounts::read(given)?);
     let votes = params.get("quorum_votes")?.tokens()?;
     let (unit, held) = accounts.unit(given, &[votes])?;

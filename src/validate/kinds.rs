@@ -1,13 +1,13 @@
 //! The registry: every kind, what answers it, and how.
 
 use super::compare::Loose;
-use super::given::Answer;
-use super::lived::Run;
+use super::input::Answer;
+use super::simulation::Run;
 use super::{behaviour, disputes, dual_governance, engine, governor, mechanisms, money, power, tally, veto};
 
 /// What answers a kind.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Answered {
+pub enum Basis {
     /// The state machine, tally or index itself.
     Rule,
     /// An equilibrium or a closed form.
@@ -23,7 +23,7 @@ pub struct Kind {
     /// As the file names it.
     pub name: &'static str,
     /// How it is answered.
-    pub answered: Answered,
+    pub answered: Basis,
     /// What answers; `None` where nothing does.
     pub answer: Option<Answer>,
     /// A run that must agree with the answer.
@@ -35,17 +35,17 @@ pub struct Kind {
 impl Kind {
     /// A kind that a rule answers.
     pub const fn rule(name: &'static str, answer: Answer) -> Kind {
-        Kind { name, answered: Answered::Rule, answer: Some(answer), run: None, loose: &[] }
+        Kind { name, answered: Basis::Rule, answer: Some(answer), run: None, loose: &[] }
     }
 
     /// A kind that theory answers.
     pub const fn theory(name: &'static str, answer: Answer) -> Kind {
-        Kind { name, answered: Answered::Theory, answer: Some(answer), run: None, loose: &[] }
+        Kind { name, answered: Basis::Theory, answer: Some(answer), run: None, loose: &[] }
     }
 
     /// A kind that theory answers and a run should confirm.
     pub const fn engine(name: &'static str, answer: Answer) -> Kind {
-        Kind { name, answered: Answered::Engine, answer: Some(answer), run: None, loose: &[] }
+        Kind { name, answered: Basis::Engine, answer: Some(answer), run: None, loose: &[] }
     }
 
     /// The same with a run.
@@ -61,9 +61,7 @@ impl Kind {
 
 const FACT: Kind = Kind {
     name: "empirical.fact",
-    answered: Answered::NotCovered(
-        "for calibration, to the order of magnitude; to be compared with the bands of shipped scenarios",
-    ),
+    answered: Basis::NotCovered("for calibration, to the order of magnitude; to be compared with the bands of shipped scenarios"),
     answer: None,
     run: None,
     loose: &[],

@@ -38,25 +38,25 @@ mod disputes;
 mod dual_governance;
 mod engine;
 mod exact;
-mod given;
 mod governor;
+mod input;
 mod kinds;
 mod live;
-mod lived;
 mod mechanisms;
 mod money;
 mod power;
 mod read;
+mod simulation;
 mod snapshot;
 mod tally;
 mod trace;
 mod veto;
 
-pub use kinds::Answered;
-pub use lived::{Observed, Plan};
+pub use kinds::Basis;
 pub use read::{Tolerance, Vector, read};
+pub use simulation::{Observation, Plan};
 
-use given::Given;
+use input::Input;
 use kinds::Kind;
 use rayon::iter::{IntoParallelIterator, ParallelIterator};
 use serde_json::{Value, json};
@@ -66,7 +66,7 @@ use thiserror::Error;
 /// What in a file of vectors makes no sense.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 #[error("{place}: expected {expected}, found {found}; {hint}")]
-pub struct Malformed {
+pub struct VectorError {
     /// Where: the number and the id of the vector, and the path in it.
     pub place: String,
     /// What stands there.
@@ -94,11 +94,11 @@ pub struct Mismatch {
 
 /// How the vectors of one kind fared.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Fared {
+pub struct Coverage {
     /// The kind.
     pub kind: String,
     /// What answers it.
-    pub answered: Answered,
+    pub answered: Basis,
     /// Vectors of which every expected output came out.
     pub n_passed: usize,
     /// Vectors of which at least one did not, and those that could not be asked.
@@ -108,11 +108,11 @@ pub struct Fared {
     /// Vectors that a run of the engine went through.
     pub n_lived: usize,
     /// What the runs saw, in the order of the file.
-    pub observed: Vec<Observed>,
+    pub observed: Vec<Observation>,
     /// Every output that did not come out, in the order of the file.
     pub mismatches: Vec<Mismatch>,
     /// What kept vectors from being asked, in the order of the file.
-    pub refused: Vec<Malformed>,
+    pub refused: Vec<VectorError>,
 }
 
 /// Asks for every vector and compares; one entry per kind that the file has, in order of name.
@@ -123,44 +123,44 @@ pub struct Fared {
 ///
 /// # Errors
 /// A kind that is not known.
-pub fn validate(vectors: &[Vector], plan: Option<Plan>) -> Result<Vec<Fared>, Malformed> {
+pub fn validate(vectors: &[Vector], plan: Option<Plan>) -> Result<Vec<Coverage>, VectorError> {
     let place = |idx: usize| format!("vectors[{idx}] ({})", vectors[idx].id);
     let kind = |(idx, vector): (usize, &Vector)| kinds::find(&vector.kind).ok_or_else(|| unknown_kind(&place(idx), &vector.kind));
-    let kinds = vectors.iter().enumerate().map(kind).collect::<Result<Vec<&Kind>, Malformed>>()?;
+    let kinds = vectors.iter().enumerate().map(kind).collect::<Result<Vec<&Kind>, VectorError>>()?;
     let ask = |idx: usize| ask(kinds[idx], &vectors[idx], &format!("{}.inputs", place(idx)), plan);
-    let asked: Vec<Result<Asked, Malformed>> = (0..vectors.len()).into_par_iter().map(ask).collect();
-    let mut by_kind: BTreeMap<&str, Fared> = BTreeMap::new();
+    let asked: Vec<Result<Trial, VectorError>> = (0..vectors.len()).into_par_iter().map(ask).collect();
+    let mut by_kind: BTreeMap<&str, Coverage> = BTreeMap::new();
     for (kind, asked) in kinds.into_iter().zip(asked) {
-        by_kind.entry(kind.name).or_insert_with(|| Fared::none(kind)).count(asked);
+        by_kind.entry(kind.name).or_insert_with(|| Coverage::none(kind)).count(asked);
     }
     Ok(by_kind.into_values().collect())
 }
 
 /// What came of one vector.
-enum Asked {
+enum Trial {
     /// Nothing answers its kind.
     NotCovered,
     /// Outputs that did not come out, and what a run saw, if there was one.
-    Answered { missed: Vec<Mismatch>, observed: Option<Vec<Observed>> },
+    Answered { missed: Vec<Mismatch>, observed: Option<Vec<Observation>> },
 }
 
-fn ask(kind: &Kind, vector: &Vector, place: &str, plan: Option<Plan>) -> Result<Asked, Malformed> {
-    let Some(answer) = kind.answer else { return Ok(Asked::NotCovered) };
-    let answer = Given::all_of(place, &vector.inputs, answer)?;
+fn ask(kind: &Kind, vector: &Vector, place: &str, plan: Option<Plan>) -> Result<Trial, VectorError> {
+    let Some(answer) = kind.answer else { return Ok(Trial::NotCovered) };
+    let answer = Input::all_of(place, &vector.inputs, answer)?;
     let mut missed = compare::compare(vector, &answer, kind.loose);
     let observed = match kind.run.zip(plan) {
-        Some((run, plan)) => Given::some_of(place, &vector.inputs, |given| run(given, &answer, plan))?,
+        Some((run, plan)) => Input::some_of(place, &vector.inputs, |given| run(given, &answer, plan))?,
         None => None,
     };
     let astray = observed.iter().flatten().filter(|observed| !observed.agrees());
     missed.extend(astray.map(|observed| strayed(vector, observed)));
-    Ok(Asked::Answered { missed, observed })
+    Ok(Trial::Answered { missed, observed })
 }
 
-impl Fared {
+impl Coverage {
     /// Before any vector of the kind was asked.
-    fn none(kind: &Kind) -> Fared {
-        Fared {
+    fn none(kind: &Kind) -> Coverage {
+        Coverage {
             kind: kind.name.to_owned(),
             answered: kind.answered,
             n_passed: 0,
@@ -173,10 +173,10 @@ impl Fared {
         }
     }
 
-    fn count(&mut self, asked: Result<Asked, Malformed>) {
+    fn count(&mut self, asked: Result<Trial, VectorError>) {
         match asked {
-            Ok(Asked::NotCovered) => self.n_not_covered += 1,
-            Ok(Asked::Answered { missed, observed }) => {
+            Ok(Trial::NotCovered) => self.n_not_covered += 1,
+            Ok(Trial::Answered { missed, observed }) => {
                 let counter = if missed.is_empty() { &mut self.n_passed } else { &mut self.n_failed };
                 *counter += 1;
                 self.n_lived += usize::from(observed.is_some());
@@ -192,7 +192,7 @@ impl Fared {
 }
 
 /// A run that does not agree with the closed form.
-fn strayed(vector: &Vector, observed: &Observed) -> Mismatch {
+fn strayed(vector: &Vector, observed: &Observation) -> Mismatch {
     Mismatch {
         id: vector.id.clone(),
         key: format!("{} of a run, n = {}", observed.key, observed.n),
@@ -202,7 +202,7 @@ fn strayed(vector: &Vector, observed: &Observed) -> Mismatch {
     }
 }
 
-fn unknown_kind(place: &str, kind: &str) -> Malformed {
+fn unknown_kind(place: &str, kind: &str) -> VectorError {
     let near = kinds::names().max_by(|a, b| strsim::jaro_winkler(a, kind).total_cmp(&strsim::jaro_winkler(b, kind)));
     let hint = near.map_or_else(String::new, |near| format!("the nearest is `{near}`"));
     read::malformed(&format!("{place}.kind"), &format!("`{kind}`"), "a kind of rule that is known", &hint)

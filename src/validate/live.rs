@@ -1,7 +1,7 @@
 //! Votes that somebody counted elsewhere, put to the rule that simulations run.
 
-use super::Malformed;
-use super::given::Given;
+use super::VectorError;
+use super::input::Input;
 use folkmoot_base::rules::{Count, Facts, Side};
 use folkmoot_base::units::{Ticks, Weight};
 
@@ -14,7 +14,7 @@ impl Unit {
     ///
     /// # Errors
     /// Amounts that no such unit brings into 64 bits.
-    pub fn of(given: &Given, amounts: &[u128]) -> Result<Unit, Malformed> {
+    pub fn of(given: &Input, amounts: &[u128]) -> Result<Unit, VectorError> {
         let sum = amounts.iter().fold(0, |sum: u128, amount| sum.saturating_add(*amount));
         let mut unit = 1;
         while u64::try_from(sum / unit).is_err() {
@@ -41,7 +41,7 @@ impl Unit {
 ///
 /// # Errors
 /// Amounts that do not fit into 64 bits together.
-pub fn weights<const N: usize>(given: &Given, keys: [&str; N]) -> Result<[Weight; N], Malformed> {
+pub fn weights<const N: usize>(given: &Input, keys: [&str; N]) -> Result<[Weight; N], VectorError> {
     let mut amounts = [0; N];
     for (amount, key) in amounts.iter_mut().zip(keys) {
         *amount = given.get(key)?.tokens()?;

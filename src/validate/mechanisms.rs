@@ -1,8 +1,8 @@
 //! Delegation, exit, the approval hat.
 
-use super::Malformed;
+use super::VectorError;
 use super::exact::long;
-use super::given::Given;
+use super::input::Input;
 use super::kinds::Kind;
 use super::live::{Unit, side};
 use folkmoot_base::power::{BigUint, Fraction};
@@ -41,13 +41,13 @@ struct Stake {
 }
 
 /// Stakes of delegates, then those that they are trusted with.
-fn stakes(given: &Given) -> Result<Vec<Stake>, Malformed> {
+fn stakes(given: &Input) -> Result<Vec<Stake>, VectorError> {
     let votes = given.get("votes")?.entries()?;
     let votes =
-        votes.into_iter().map(|(name, vote)| Ok((name, vote.word(CHOICES)?))).collect::<Result<BTreeMap<_, _>, Malformed>>()?;
+        votes.into_iter().map(|(name, vote)| Ok((name, vote.word(CHOICES)?))).collect::<Result<BTreeMap<_, _>, VectorError>>()?;
     let delegates = given.get("delegates")?.entries()?;
-    let own = |(name, own): &(&str, Given)| Ok(Stake { amount: own.tokens()?, vote: votes.get(name).copied(), delegate: None });
-    let mut stakes = delegates.iter().map(own).collect::<Result<Vec<Stake>, Malformed>>()?;
+    let own = |(name, own): &(&str, Input)| Ok(Stake { amount: own.tokens()?, vote: votes.get(name).copied(), delegate: None });
+    let mut stakes = delegates.iter().map(own).collect::<Result<Vec<Stake>, VectorError>>()?;
     for entry in given.get("delegations")?.list()? {
         let to = entry.get("to")?;
         let delegate = delegates.iter().position(|(name, _)| Some(*name) == to.text().ok());
@@ -63,7 +63,7 @@ fn stakes(given: &Given) -> Result<Vec<Stake>, Malformed> {
 ///
 /// # Source
 /// cosmos/cosmos-sdk, `x/gov/keeper/tally.go` with ADR-069. The ADR says that spam has to exceed the rest, the code does not.
-fn cosmos_tally(given: &Given) -> Result<Value, Malformed> {
+fn cosmos_tally(given: &Input) -> Result<Value, VectorError> {
     let params = given.get("params")?;
     let share = |key: &str| params.get(key)?.exact();
     let burns = |key: &str| params.get(key)?.truth();
@@ -110,7 +110,7 @@ fn cosmos_tally(given: &Given) -> Result<Value, Malformed> {
     }))
 }
 
-fn resolve(given: &Given) -> Result<Value, Malformed> {
+fn resolve(given: &Input) -> Result<Value, VectorError> {
     let n = given.get("n")?.few()?;
     let mut delegates = vec![None; n];
     for (from, to) in given.get("delegate")?.entries()? {
@@ -158,7 +158,7 @@ fn approval(holders: &BTreeMap<&str, Holder>, candidate: &str) -> u128 {
 ///
 /// # Source
 /// dapphub/ds-chief @4a833cda, `src/chief.sol`. Departs from it in that a slate may name its candidates in any order.
-fn chief(given: &Given) -> Result<Value, Malformed> {
+fn chief(given: &Input) -> Result<Value, VectorError> {
     let ops = [("lock", Op::Lock), ("free", Op::Free), ("vote", Op::Vote), ("lift", Op::Lift)];
     let most = given.get("max_yays")?.count()? as usize;
     let (mut holders, mut candidates) = (BTreeMap::<&str, Holder>::new(), BTreeSet::new());
@@ -179,7 +179,7 @@ fn chief(given: &Given) -> Result<Value, Malformed> {
                 left.is_some()
             }
             Op::Vote => {
-                let named = event.get("slate")?.each(Given::text)?;
+                let named = event.get("slate")?.each(Input::text)?;
                 let slate: BTreeSet<&str> = named.iter().copied().collect();
                 candidates.extend(&slate);
                 let (holder, taken) = (holders.entry(who()?).or_default(), slate.len() == named.len() && named.len() <= most);
@@ -205,8 +205,8 @@ fn chief(given: &Given) -> Result<Value, Malformed> {
     Ok(json!({ "hat_after_each": hats, "approvals": approvals.collect::<Map<String, Value>>(), "rejected_events": refused }))
 }
 
-fn pro_rata(given: &Given) -> Result<Value, Malformed> {
-    let treasury = given.get("treasury")?.each(Given::tokens)?;
+fn pro_rata(given: &Input) -> Result<Value, VectorError> {
+    let treasury = given.get("treasury")?.each(Input::tokens)?;
     let (burn, total) = (given.get("burn")?, given.get("total_shares_and_loot")?.tokens()?);
     let burnt = burn.tokens()?;
     if burnt > total {
@@ -218,11 +218,11 @@ fn pro_rata(given: &Given) -> Result<Value, Malformed> {
 }
 
 /// Members leave one after another with their whole share, without rounding.
-fn pro_rata_sequence(given: &Given) -> Result<Value, Malformed> {
+fn pro_rata_sequence(given: &Input) -> Result<Value, VectorError> {
     let order = given.get("order")?;
-    let places = order.each(Given::count)?;
+    let places = order.each(Input::count)?;
     let mut pool = Fraction { num: given.get("treasury")?.tokens()?.into(), den: 1_u8.into() };
-    let mut left: Vec<Option<u128>> = given.get("shares")?.each(Given::tokens)?.into_iter().map(Some).collect();
+    let mut left: Vec<Option<u128>> = given.get("shares")?.each(Input::tokens)?.into_iter().map(Some).collect();
     let mut payouts = Vec::new();
     for place in places {
         let total: BigUint = left.iter().flatten().sum();
@@ -237,12 +237,12 @@ fn pro_rata_sequence(given: &Given) -> Result<Value, Malformed> {
 }
 
 /// What a leaver is due of what is not committed, without rounding: its own contribution as far as it is free, or a share of all that is.
-fn uncommitted(given: &Given) -> Result<Value, Malformed> {
+fn uncommitted(given: &Input) -> Result<Value, VectorError> {
     let (total, committed) = (given.get("total")?.whole()?, given.get("committed")?.whole()?);
     let free = total.saturating_sub(committed);
-    let own = given.optional("own_uncommitted", Given::whole)?;
+    let own = given.optional("own_uncommitted", Input::whole)?;
     let own = own.map(|own| (own.min(free), Ratio { num: 1, den: 1 }));
-    let share = given.optional("share", Given::exact)?.map(|share| (free, share));
+    let share = given.optional("share", Input::exact)?.map(|share| (free, share));
     let mode = given.get("mode")?;
     let due = mode.word(&[("own_uncommitted", own), ("pro_rata_uncommitted", share)])?;
     let due = due.ok_or_else(|| mode.refused("`own_uncommitted` or `share`, as the mode asks", "add what the mode needs"));
@@ -254,11 +254,11 @@ fn uncommitted(given: &Given) -> Result<Value, Malformed> {
 }
 
 /// What so many votes take from so many accounts, as evenly as whole votes can be: the least holding that is worth them by square root.
-fn quadratic_cost(given: &Given) -> Result<Value, Malformed> {
+fn quadratic_cost(given: &Input) -> Result<Value, VectorError> {
     // Beyond so many the square does not fit.
     const MOST: u64 = 4_000_000;
     let votes = given.get("votes")?;
-    let accounts = given.optional("sybils", Given::whole)?.unwrap_or(1);
+    let accounts = given.optional("sybils", Input::whole)?.unwrap_or(1);
     let price = |votes: u64| {
         let enough = |held: u64| Curve::SquareRoot.of(Weight(held * Weight::ONE.0)).0 >= votes * Weight::ONE.0;
         (votes <= MOST).then(|| least(votes * votes, enough))

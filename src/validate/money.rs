@@ -1,7 +1,7 @@
 //! Quadratic funding and conviction: real functions, answered by theory.
 
-use super::Malformed;
-use super::given::{Given, Names};
+use super::VectorError;
+use super::input::{Input, Names};
 use super::kinds::Kind;
 use folkmoot_base::theory::conviction::{self, Pool};
 use folkmoot_base::theory::quadratic_funding::{self, Gifts};
@@ -18,13 +18,13 @@ pub(super) const KINDS: &[Kind] = &[
     Kind::theory("conviction.min_stake_fraction", min_stake_fraction),
 ];
 
-fn clr(given: &Given) -> Result<Value, Malformed> {
-    let projects = given.get("projects")?.each(|gifts| gifts.each(Given::amount))?;
+fn clr(given: &Input) -> Result<Value, VectorError> {
+    let projects = given.get("projects")?.each(|gifts| gifts.each(Input::amount))?;
     let round = quadratic_funding::plain(&projects, given.get("matching_pool")?.real()?);
     Ok(json!({ "ideal_funding": round.ideal, "uncapped_match": round.uncapped, "k": round.scale, "match": round.paid }))
 }
 
-fn pairwise(given: &Given) -> Result<Value, Malformed> {
+fn pairwise(given: &Input) -> Result<Value, VectorError> {
     let mut givers = Names::default();
     let mut projects = Vec::new();
     for project in given.get("projects")?.list()? {
@@ -37,7 +37,7 @@ fn pairwise(given: &Given) -> Result<Value, Malformed> {
     Ok(json!({ "subsidy": quadratic_funding::pairwise(&projects, given.get("M")?.amount()?) }))
 }
 
-fn gitcoin(given: &Given) -> Result<Value, Malformed> {
+fn gitcoin(given: &Input) -> Result<Value, VectorError> {
     let mut givers = Names::default();
     let mut grants = Vec::new();
     for grant in given.get("grants")?.list()? {
@@ -57,19 +57,19 @@ fn gitcoin(given: &Given) -> Result<Value, Malformed> {
 }
 
 /// What is left of conviction after a block.
-fn alpha(given: &Given) -> Result<f64, Malformed> {
+fn alpha(given: &Input) -> Result<f64, VectorError> {
     let alpha = given.get("alpha")?;
     Some(alpha.chance()?)
         .filter(|left| *left < 1.0)
         .ok_or_else(|| alpha.refused("a number from 0 to below 1", "at 1 conviction grows for ever"))
 }
 
-fn value(given: &Given) -> Result<Value, Malformed> {
+fn value(given: &Input) -> Result<Value, VectorError> {
     let amount = |key: &str| given.get(key)?.amount();
     Ok(json!({ "conviction": conviction::after(alpha(given)?, amount("t")?, amount("y0")?, amount("stake")?) }))
 }
 
-fn threshold(given: &Given) -> Result<Value, Malformed> {
+fn threshold(given: &Input) -> Result<Value, VectorError> {
     let amount = |key: &str| given.get(key)?.amount();
     let pool = Pool { alpha: alpha(given)?, beta: amount("beta")?, rho: amount("rho")? };
     let least = amount("min_stake_pct")? * amount("supply")?;
@@ -78,19 +78,19 @@ fn threshold(given: &Given) -> Result<Value, Malformed> {
     Ok(json!({ "threshold": pool.threshold(share, amount("staked")?.max(least)) }))
 }
 
-fn time_to_pass(given: &Given) -> Result<Value, Malformed> {
+fn time_to_pass(given: &Input) -> Result<Value, VectorError> {
     let amount = |key: &str| given.get(key)?.amount();
     let blocks = conviction::blocks_to(alpha(given)?, amount("threshold")?, amount("y0")?, amount("stake")?);
     Ok(json!({ "blocks": blocks }))
 }
 
-fn half_life(given: &Given) -> Result<Value, Malformed> {
+fn half_life(given: &Input) -> Result<Value, VectorError> {
     let blocks = conviction::half_life(alpha(given)?);
     let days = blocks * given.get("block_seconds")?.amount()? / 86_400.0;
     Ok(json!({ "half_life_blocks": blocks, "half_life_days": days }))
 }
 
-fn min_stake_fraction(given: &Given) -> Result<Value, Malformed> {
+fn min_stake_fraction(given: &Input) -> Result<Value, VectorError> {
     let amount = |key: &str| given.get(key)?.amount();
     let pool = Pool { alpha: 0.0, beta: amount("beta")?, rho: amount("rho")? };
     Ok(json!({ "min_fraction_of_active_stake": pool.least_share(amount("request_share")?) }))

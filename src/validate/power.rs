@@ -1,8 +1,8 @@
 //! Power, concentration and competence: answered by the indices of [`folkmoot_base::power`].
 
-use super::Malformed;
+use super::VectorError;
 use super::compare::Loose;
-use super::given::Given;
+use super::input::Input;
 use super::kinds::Kind;
 use folkmoot_base::power::{self, Banzhaf, BigUint, Concentration, Estimate, Fraction, Game, Listed, Shapley, Tier, Tiered};
 use serde_json::{Map, Value, json};
@@ -36,13 +36,13 @@ fn texts(fractions: &[Fraction]) -> Vec<String> {
     fractions.iter().map(Fraction::to_string).collect()
 }
 
-fn game(given: &Given) -> Result<Game, Malformed> {
+fn game(given: &Input) -> Result<Game, VectorError> {
     let (weights, quota) = (given.get("weights")?.votes()?, given.get("quota")?);
     Game::weighted(&weights, quota.tokens()?)
         .map_err(|error| quota.refused("a quota that some coalition meets and nobody does not", &error.to_string()))
 }
 
-fn weighted_game(given: &Given) -> Result<Value, Malformed> {
+fn weighted_game(given: &Input) -> Result<Value, VectorError> {
     let game = game(given)?;
     let too_large = || given.refused(TOO_LARGE, "`folkmoot power` samples such games");
     let banzhaf = Banzhaf::exact(&game).ok_or_else(too_large)?;
@@ -61,7 +61,7 @@ fn weighted_game(given: &Given) -> Result<Value, Malformed> {
     }))
 }
 
-fn mwc_indices(given: &Given) -> Result<Value, Malformed> {
+fn mwc_indices(given: &Input) -> Result<Value, VectorError> {
     let minimal = Listed::of_game(&game(given)?).and_then(|listed| listed.minimal());
     let minimal = minimal.ok_or_else(|| given.refused("at most 20 players", "minimal coalitions are listed one by one"))?;
     Ok(json!({
@@ -72,9 +72,9 @@ fn mwc_indices(given: &Given) -> Result<Value, Malformed> {
     }))
 }
 
-fn grouped_game(given: &Given) -> Result<Value, Malformed> {
+fn grouped_game(given: &Input) -> Result<Value, VectorError> {
     let groups = given.get("groups")?.entries()?;
-    let sizes: Vec<usize> = groups.iter().map(|(_, size)| Ok(size.count()? as usize)).collect::<Result<_, Malformed>>()?;
+    let sizes: Vec<usize> = groups.iter().map(|(_, size)| Ok(size.count()? as usize)).collect::<Result<_, VectorError>>()?;
     let ways = given.get("winning_if_any")?;
     let mut tiers = Vec::new();
     for way in ways.list()? {
@@ -105,12 +105,12 @@ fn grouped_game(given: &Given) -> Result<Value, Malformed> {
     Ok(json!({ "coleman_act": banzhaf.act.value, "per_member": per_member }))
 }
 
-fn double_majority(given: &Given) -> Result<Value, Malformed> {
+fn double_majority(given: &Input) -> Result<Value, VectorError> {
     let populations = given.get("populations")?.wholes()?;
     let total = populations.iter().copied().fold(0, u64::saturating_add);
     let quota = given.get("population_share")?.exact()?.ceil_of(total);
     let needed = given.get("states_needed")?.count()? as usize;
-    let alone = given.optional("states_alone", Given::count)?.map(|heads| heads as usize);
+    let alone = given.optional("states_alone", Input::count)?.map(|heads| heads as usize);
     let game = Game::double_majority(&populations, needed, quota.into(), alone)
         .map_err(|error| given.refused("a rule that some coalition meets and nobody does not", &error.to_string()))?;
     let banzhaf = Banzhaf::exact(&game).ok_or_else(|| given.refused(TOO_LARGE, "`folkmoot power` samples such games"))?;
@@ -123,16 +123,16 @@ fn double_majority(given: &Given) -> Result<Value, Malformed> {
     }))
 }
 
-fn penrose(given: &Given) -> Result<Value, Malformed> {
+fn penrose(given: &Input) -> Result<Value, VectorError> {
     let n = given.get("n")?.whole()?;
     Ok(json!({ "pivot_probability": power::penrose_pivot(n), "approximation": power::penrose_approximation(n) }))
 }
 
-fn inequality(given: &Given) -> Result<Value, Malformed> {
+fn inequality(given: &Input) -> Result<Value, VectorError> {
     let values = given.get("values")?;
     let nothing = || values.refused("at least one value above 0", "of nothing there is no concentration");
     // Only shares matter, so amounts that are too long for 64 bits are all cut by as many bits.
-    let held = values.each(Given::tokens)?;
+    let held = values.each(Input::tokens)?;
     let longest = held.iter().map(|amount| 128 - amount.leading_zeros()).max().unwrap_or(0);
     let held: Vec<u64> = held.iter().map(|amount| (amount >> longest.saturating_sub(64)) as u64).collect();
     let found = Concentration::of(held).ok_or_else(nothing)?;
@@ -148,8 +148,8 @@ fn inequality(given: &Given) -> Result<Value, Malformed> {
     }))
 }
 
-fn optimal_weights(given: &Given) -> Result<Value, Malformed> {
-    let competence = given.get("competence")?.each(Given::chance)?;
+fn optimal_weights(given: &Input) -> Result<Value, VectorError> {
+    let competence = given.get("competence")?.each(Input::chance)?;
     let weights = power::expert_weights(&competence);
     Ok(json!({
         "p_simple_majority": power::majority_correct(&competence),

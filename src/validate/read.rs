@@ -1,6 +1,6 @@
 //! The file of vectors: what it must hold, and where it does not.
 
-use super::{Malformed, exact};
+use super::{VectorError, exact};
 use serde::de::IgnoredAny;
 use serde_json::{Map, Value};
 
@@ -41,7 +41,7 @@ pub enum Tolerance {
 ///
 /// # Errors
 /// Text that is no JSON, another schema, a number of vectors that is not the one announced, and vectors that lack a part.
-pub fn read(text: &str) -> Result<Vec<Vector>, Malformed> {
+pub fn read(text: &str) -> Result<Vec<Vector>, VectorError> {
     let unread = |error: serde_json::Error| {
         let place = format!("line {}, column {}", error.line(), error.column());
         malformed(&place, &format!("text that is not JSON: {}", without_place(&error)), "JSON", "see the shipped file of vectors")
@@ -65,7 +65,7 @@ pub fn read(text: &str) -> Result<Vec<Vector>, Malformed> {
     list.iter().enumerate().map(|(idx, entry)| vector(idx, entry)).collect()
 }
 
-fn vector(idx: usize, entry: &Value) -> Result<Vector, Malformed> {
+fn vector(idx: usize, entry: &Value) -> Result<Vector, VectorError> {
     let place = match entry.get("id").and_then(Value::as_str) {
         Some(id) => format!("vectors[{idx}] ({id})"),
         None => format!("vectors[{idx}]"),
@@ -120,9 +120,9 @@ pub(super) fn told(value: Option<&Value>) -> String {
 }
 
 /// An error at a place.
-pub(super) fn malformed(place: &str, found: &str, expected: &str, hint: &str) -> Malformed {
+pub(super) fn malformed(place: &str, found: &str, expected: &str, hint: &str) -> VectorError {
     let [place, found, expected, hint] = [place, found, expected, hint].map(str::to_owned);
-    Malformed { place, found, expected, hint }
+    VectorError { place, found, expected, hint }
 }
 
 /// What is wrong, without the line and column that are told as the place.

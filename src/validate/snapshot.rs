@@ -1,8 +1,8 @@
 //! Counts of ballots as Snapshot makes them.
 
-use super::Malformed;
+use super::VectorError;
 use super::exact::long;
-use super::given::Given;
+use super::input::Input;
 use folkmoot_base::rules::tally::snapshot;
 use folkmoot_base::theory::ballots;
 use serde_json::{Value, json};
@@ -10,44 +10,44 @@ use std::collections::BTreeSet;
 
 /// Which count of Snapshot's.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Counting {
+enum Method {
     Approval,
     Ranked,
     Weighted,
     Quadratic,
 }
 
-pub(super) fn tally(given: &Given) -> Result<Value, Malformed> {
+pub(super) fn tally(given: &Input) -> Result<Value, VectorError> {
     let counts = [
-        ("approval", Counting::Approval),
-        ("ranked-choice", Counting::Ranked),
-        ("weighted", Counting::Weighted),
-        ("quadratic", Counting::Quadratic),
+        ("approval", Method::Approval),
+        ("ranked-choice", Method::Ranked),
+        ("weighted", Method::Weighted),
+        ("quadratic", Method::Quadratic),
     ];
     let n_choices = given.get("choices")?.count()? as usize;
     let count = given.get("type")?.word(&counts)?;
     let (mut lists, mut splits, mut total) = (Vec::new(), Vec::new(), 0);
     for ballot in given.get("ballots")?.list()? {
         let (power, choice) = (ballot.get("power")?.tokens()?, ballot.get("choice")?);
-        let copies = ballot.optional("count", Given::tokens)?.unwrap_or(1);
+        let copies = ballot.optional("count", Input::tokens)?.unwrap_or(1);
         // Ballots that count for nothing are in the total all the same.
         total = u128::saturating_add(total, power.saturating_mul(copies));
         match count {
-            Counting::Approval | Counting::Ranked => {
+            Method::Approval | Method::Ranked => {
                 let choices = choice.wholes()?.into_iter().map(|choice| usize::try_from(choice).unwrap_or(usize::MAX));
                 let choices: Vec<usize> = choices.collect();
                 // What is named twice or does not exist spoils the ballot, as does a ranking with gaps.
                 let named = choices.iter().filter(|choice| (1..=n_choices).contains(choice)).collect::<BTreeSet<_>>().len();
-                if named == choices.len() && (count == Counting::Approval || named == n_choices) {
+                if named == choices.len() && (count == Method::Approval || named == n_choices) {
                     lists.push((choices, power.saturating_mul(copies)));
                 }
             }
-            Counting::Weighted | Counting::Quadratic => {
-                let part = |(name, part): (&str, Given)| {
+            Method::Weighted | Method::Quadratic => {
+                let part = |(name, part): (&str, Input)| {
                     let choice = name.parse().map_err(|_| part.refused("a choice by its number", "choices count from 1"))?;
                     Ok((choice, part.real()?))
                 };
-                let parts = choice.entries()?.into_iter().map(part).collect::<Result<Vec<(usize, f64)>, Malformed>>()?;
+                let parts = choice.entries()?.into_iter().map(part).collect::<Result<Vec<(usize, f64)>, VectorError>>()?;
                 // A choice that does not exist spoils the ballot here too, and so does less than nothing.
                 if parts.iter().all(|(choice, part)| (1..=n_choices).contains(choice) && *part >= 0.0) {
                     splits.push((copies as f64, power as f64, parts));
@@ -57,13 +57,13 @@ pub(super) fn tally(given: &Given) -> Result<Value, Malformed> {
     }
     let (lists, mut votes) = (lists.iter().map(|(choices, power)| (&choices[..], *power)), vec![0; n_choices]);
     match count {
-        Counting::Approval => snapshot::add_up(lists, &mut votes),
-        Counting::Ranked => snapshot::last_round(lists, &mut vec![false; n_choices], &mut votes),
-        Counting::Weighted | Counting::Quadratic => {
+        Method::Approval => snapshot::add_up(lists, &mut votes),
+        Method::Ranked => snapshot::last_round(lists, &mut vec![false; n_choices], &mut votes),
+        Method::Weighted | Method::Quadratic => {
             let from_0 = |(choice, part): &(usize, f64)| (choice - 1, *part);
             let splits = splits.iter().map(|(copies, power, parts)| (*copies, *power, parts.iter().map(from_0)));
             let mut scores = vec![0.0; n_choices];
-            ballots::count(splits, count == Counting::Quadratic, &mut scores);
+            ballots::count(splits, count == Method::Quadratic, &mut scores);
             return Ok(json!({ "scores": scores, "total": long(total) }));
         }
     }

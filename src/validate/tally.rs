@@ -1,9 +1,9 @@
 //! Votes, councils, consent and quorums, one question each.
 
-use super::Malformed;
+use super::VectorError;
 use super::compare::Loose;
 use super::exact::long;
-use super::given::Given;
+use super::input::Input;
 use super::kinds::Kind;
 use super::{live, snapshot};
 use folkmoot_base::math;
@@ -41,7 +41,7 @@ pub(super) const KINDS: &[Kind] = &[
     Kind::rule("nouns.fork", fork),
 ];
 
-fn aragon_majority(given: &Given) -> Result<Value, Malformed> {
+fn aragon_majority(given: &Input) -> Result<Value, VectorError> {
     let share = |key: &str| Ok(Ratio { num: given.get(key)?.whole()?, den: MILLIONTHS });
     let modes = [("Standard", Early::Never), ("EarlyExecution", Early::Carried), ("VoteReplacement", Early::Never)];
     let early = given.get("mode")?.word(&modes)?;
@@ -74,7 +74,7 @@ fn is_retained(share: Ratio, [now, then]: [Weight; 2]) -> bool {
     lock.verdict(&facts) == Verdict::Pass
 }
 
-fn moloch_did_pass(given: &Given) -> Result<Value, Malformed> {
+fn moloch_did_pass(given: &Input) -> Result<Value, VectorError> {
     let [yes, no, now, then] = live::weights(given, ["yes", "no", "total_shares_and_loot_now", "max_total_at_yes_vote"])?;
     let facts = live::ballots([yes, no, Weight(0), yes + no], false);
     let carries = Vote::plain(Some(Ticks(1)), Quorum::None, Majority::Half).verdict(&facts) == Verdict::Pass;
@@ -93,7 +93,7 @@ fn moloch_did_pass(given: &Given) -> Result<Value, Malformed> {
     Ok(json!({ "passed": reasons.is_empty(), "fail_reasons": reasons }))
 }
 
-fn moloch_pipeline(given: &Given) -> Result<Value, Malformed> {
+fn moloch_pipeline(given: &Input) -> Result<Value, VectorError> {
     let whole = |key: &str| given.get(key)?.whole();
     let (now, voting, grace) = (whole("current_period")?, whole("voting_periods")?, whole("grace_periods")?);
     let sponsored = 0..given.get("sponsored_same_period")?.count()?;
@@ -107,7 +107,7 @@ fn moloch_pipeline(given: &Given) -> Result<Value, Malformed> {
     Ok(json!({ "starting_period": starts, "last_voting_period": last, "processable_from": after(voting + grace) }))
 }
 
-fn baal_process(given: &Given) -> Result<Value, Malformed> {
+fn baal_process(given: &Input) -> Result<Value, VectorError> {
     let percent = |key: &str| Ok(Ratio { num: given.get(key)?.whole()?, den: 100 });
     let [yes, no, shares, now, then] =
         live::weights(given, ["yes", "no", "shares_at_sponsor", "supply_now", "max_supply_at_vote"])?;
@@ -123,7 +123,7 @@ fn baal_process(given: &Given) -> Result<Value, Malformed> {
     Ok(json!({ "result": result }))
 }
 
-fn multisig(given: &Given) -> Result<Value, Malformed> {
+fn multisig(given: &Input) -> Result<Value, VectorError> {
     let (whole, count) = (|key: &str| given.get(key)?.whole(), |key: &str| given.get(key)?.count());
     // Both ends of the window belong to it: its length is that of the stage, whose council knows no clock.
     let (window, now, executed) = (whole("start")?..=whole("end")?, whole("t")?, given.get("executed")?.truth()?);
@@ -140,9 +140,9 @@ fn heads(yes: u32, no: u32) -> Facts<'static> {
 }
 
 /// What a scenario would be told of a council.
-struct Told(bool);
+struct CouncilRule(bool);
 
-impl Draft for Told {
+impl Draft for CouncilRule {
     fn ticks(&mut self, _: &str, length: Length) -> Ticks {
         live::ticks(length.0)
     }
@@ -163,14 +163,14 @@ impl Draft for Told {
 }
 
 /// A safe takes the thresholds that a scenario may ask of a council.
-fn safe_admin(given: &Given) -> Result<Value, Malformed> {
+fn safe_admin(given: &Input) -> Result<Value, VectorError> {
     let count = |key: &str| given.get(key)?.count();
     let changes = [("add_owner", 1), ("remove_owner", -1), ("change_threshold", 0)];
     let (owners, threshold, wanted) = (count("owners")?, count("threshold")?, count("new_threshold")?);
     let left = owners.saturating_add_signed(given.get("op")?.word(&changes)?);
     let written =
         Council { body: String::new(), approvals: wanted, committees: None, vetoes: None, not_before: None, veto_for: None };
-    let mut told = Told(left == 0);
+    let mut told = CouncilRule(left == 0);
     let council = Council::resolve(&written, &mut told);
     council.check(&Electors { seats: Some(left), groups: Vec::new(), votes: None }, &mut told);
     let (owners, threshold) = if told.0 { (owners, threshold) } else { (left, wanted) };
@@ -178,7 +178,7 @@ fn safe_admin(given: &Given) -> Result<Value, Malformed> {
 }
 
 /// A stage is a council of bodies, which may go on until its longest stay is over.
-fn staged(given: &Given) -> Result<Value, Malformed> {
+fn staged(given: &Input) -> Result<Value, VectorError> {
     let whole = |key: &str| given.get(key)?.whole();
     let length = |key: &str| whole(key).map(live::ticks);
     let number = |key: &str| whole(key).map(|number| u32::try_from(number).unwrap_or(u32::MAX));
@@ -195,11 +195,11 @@ fn staged(given: &Given) -> Result<Value, Malformed> {
     } }))
 }
 
-fn holacracy(given: &Given) -> Result<Value, Malformed> {
+fn holacracy(given: &Input) -> Result<Value, VectorError> {
     let mut valid = Vec::new();
     for member in given.get("members")?.list()? {
         let who = member.get("who")?.text()?;
-        let present = member.optional("present", Given::truth)?.unwrap_or(true);
+        let present = member.optional("present", Input::truth)?.unwrap_or(true);
         let Some(tests) = member.find("objection") else { continue };
         let test = |key: &str| tests.find(key).map_or(Ok(false), |test| test.truth());
         let objection = Objection {
@@ -217,7 +217,7 @@ fn holacracy(given: &Given) -> Result<Value, Malformed> {
 }
 
 /// The final comment period starts once no more than two reviewers are missing.
-fn rfcbot(given: &Given) -> Result<Value, Malformed> {
+fn rfcbot(given: &Input) -> Result<Value, VectorError> {
     let seats = |key: &str| given.get(key)?.whole().map(|number| u32::try_from(number).unwrap_or(u32::MAX));
     let (reviewers, approved, concerns) = (seats("reviewers")?, seats("approved")?, seats("unresolved_concerns")?);
     let [electorate, pending] = [reviewers, concerns].map(|seats| Side { seats, ..Side::default() });
@@ -231,15 +231,15 @@ fn rfcbot(given: &Given) -> Result<Value, Malformed> {
 ///
 /// # Source
 /// Debian constitution, 4.2 and A.6.
-fn debian(given: &Given) -> Result<Value, Malformed> {
+fn debian(given: &Input) -> Result<Value, VectorError> {
     let members = given.get("members")?;
     let developers = u32::try_from(members.whole()?).map_err(|_| members.refused("fewer than 2^32", "there are fewer people"))?;
     let q = math::sqrt(developers.into()) / 2.0;
     Ok(json!({ "Q": q, "K": q.min(5.0), "quorum": 3.0 * q }))
 }
 
-fn participation_ema(given: &Given) -> Result<Value, Malformed> {
-    let share = |given: &Given| {
+fn participation_ema(given: &Input) -> Result<Value, VectorError> {
+    let share = |given: &Input| {
         let share = given.exact()?;
         if share.num > share.den { Err(given.refused("a share from 0 to 1", "10 percent is 0.1")) } else { Ok(share) }
     };
@@ -261,7 +261,7 @@ fn participation_ema(given: &Given) -> Result<Value, Malformed> {
     Ok(json!({ "ema": course.into_iter().map(Ratio::value).collect::<Vec<f64>>(), "quorum": quorum }))
 }
 
-fn dynamic_quorum(given: &Given) -> Result<Value, Malformed> {
+fn dynamic_quorum(given: &Input) -> Result<Value, VectorError> {
     let whole = |key: &str| given.get(key)?.whole();
     let rule =
         turnout::Dynamic { min_bps: whole("min_bps")?, max_bps: whole("max_bps")?, coefficient_e6: whole("coefficient_e6")? };
@@ -270,7 +270,7 @@ fn dynamic_quorum(given: &Given) -> Result<Value, Malformed> {
     Ok(json!({ "quorum_votes": votes }))
 }
 
-fn fork(given: &Given) -> Result<Value, Malformed> {
+fn fork(given: &Input) -> Result<Value, VectorError> {
     let tokens = |key: &str| given.get(key)?.tokens();
     let fork = Fork {
         adjusted_supply: tokens("adjusted_supply")?,

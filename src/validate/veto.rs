@@ -1,9 +1,9 @@
 //! Vetoes of tokens and of stakeholders, answered by the review that simulations run.
 
-use super::Malformed;
+use super::VectorError;
 use super::accounts::Accounts;
 use super::exact::long;
-use super::given::Given;
+use super::input::Input;
 use super::kinds::Kind;
 use super::live::{self, ticks};
 use super::trace::Trace;
@@ -43,7 +43,7 @@ struct Vetoes<'v> {
     executed: bool,
 }
 
-fn aragon_veto<'v>(given: &Given<'v>) -> Result<Value, Malformed> {
+fn aragon_veto<'v>(given: &Input<'v>) -> Result<Value, VectorError> {
     let accounts = Accounts::read(given)?;
     let whole = |key: &str| given.get(key)?.whole();
     let (power, num, start, end) =
@@ -93,7 +93,7 @@ fn aragon_veto<'v>(given: &Given<'v>) -> Result<Value, Malformed> {
     }))
 }
 
-fn snapshot_x_status(given: &Given) -> Result<Value, Malformed> {
+fn snapshot_x_status(given: &Input) -> Result<Value, VectorError> {
     let whole = |key: &str| given.get(key)?.whole();
     let (now, start, min_end, end) = (whole("t")?, whole("start")?, whole("min_end")?, whole("max_end")?);
     let [quorum, against] = live::weights(given, ["quorum", "votes_against"])?;
@@ -113,14 +113,14 @@ fn snapshot_x_status(given: &Given) -> Result<Value, Malformed> {
 /// ethereum-optimism/OPerating-manual `manual.md` v1.0.0, "Veto Procedure".
 const TIERS: [[u64; 3]; 2] = [[17, 14, 11], [23, 20, 17]];
 
-fn stakeholder_veto(given: &Given) -> Result<Value, Malformed> {
+fn stakeholder_veto(given: &Input) -> Result<Value, VectorError> {
     let shares = given.get("veto_share_by_group")?.entries()?;
-    let group = |(_, share): &(&str, Given)| {
+    let group = |(_, share): &(&str, Input)| {
         let Ratio { num, den } = share.exact()?;
         let (electorate, objections) = (live::side(Weight(den)), live::side(Weight(num)));
         Ok(GroupFacts { electorate, objections, ..GroupFacts::default() })
     };
-    let groups = shares.iter().map(group).collect::<Result<Vec<GroupFacts>, Malformed>>()?;
+    let groups = shares.iter().map(group).collect::<Result<Vec<GroupFacts>, VectorError>>()?;
     let tiers = TIERS[usize::from(given.get("appeal_round")?.truth()?)];
     let tier = |(count, percent): (u32, u64)| GroupTier { count, each: Ratio { num: percent, den: 100 } };
     let rule = review(Ticks(1), Objections::Groups((2..).zip(tiers).map(tier).collect()), Bites::AtEnd);
@@ -129,7 +129,7 @@ fn stakeholder_veto(given: &Given) -> Result<Value, Malformed> {
 }
 
 /// Half the Token House, a sixth each group of citizens. Together they must reach 30 %; as much is enough.
-fn stakeholder_quorum(given: &Given) -> Result<Value, Malformed> {
+fn stakeholder_quorum(given: &Input) -> Result<Value, VectorError> {
     let turnout = given.get("turnout")?;
     let share = |key: &str| turnout.get(key)?.exact();
     let citizens = [share("end_users")?, share("apps")?, share("chains")?];

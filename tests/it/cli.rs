@@ -3,7 +3,7 @@
 
 use expect_test::{Expect, expect};
 use folkmoot::dice::{Dice, Key, Purpose};
-use folkmoot::experiment::{Ended, How, Progress, Request, conduct};
+use folkmoot::experiment::{Conclusion, How, Progress, Request, conduct};
 use folkmoot::folder::Mode;
 use folkmoot::metrics::{self, Columns};
 use folkmoot::runs::Order;
@@ -297,7 +297,7 @@ fn conduct_until(place: &Place, out: &str, order: Order, replicates: u64, rows: 
         seen += u64::from(matches!(progress, Progress::New(_)));
         stop.store(seen >= rows, Ordering::Relaxed);
     });
-    let finished = !matches!(ended.unwrap_or_else(|error| panic!("{error}")), Ended::Stopped(_));
+    let finished = !matches!(ended.unwrap_or_else(|error| panic!("{error}")), Conclusion::Stopped(_));
     assert_eq!(finished, fs::metadata(out.join("runs.partial")).is_err(), "the sidecar stays exactly as long as it is needed");
 }
 

@@ -1,7 +1,7 @@
 //! Numbers that others published, asked of the library and of the command line; and that a number which is not theirs is noticed.
 
 use expect_test::{Expect, expect};
-use folkmoot::validate::{self, Answered, Malformed, Plan, Tolerance, Vector};
+use folkmoot::validate::{self, Basis, Plan, Tolerance, Vector, VectorError};
 use serde_json::{Value, json};
 use std::fs;
 use std::process::{Command, Output};
@@ -48,7 +48,7 @@ fn the_engine_lives_through_what_it_can() {
     let fared = validate::validate(&published(), Some(Plan::USUAL)).unwrap_or_else(|error| panic!("{error}"));
     let missed: Vec<_> = fared.iter().flat_map(|kind| &kind.mismatches).collect();
     assert!(missed.is_empty(), "{missed:#?}");
-    let engine = |kind: &&validate::Fared| kind.answered == Answered::Engine;
+    let engine = |kind: &&validate::Coverage| kind.answered == Basis::Engine;
     let lived: Vec<(&str, usize)> = fared.iter().filter(engine).map(|kind| (kind.kind.as_str(), kind.n_lived)).collect();
     let expected = [
         ("behaviour.bounded_attention", 2),
@@ -139,7 +139,7 @@ fn some_changed_input_fails_its_vector() {
 }
 
 /// What is said of a vector with other inputs, which must make no sense.
-fn refusal(vector: &Vector, inputs: Value) -> Malformed {
+fn refusal(vector: &Vector, inputs: Value) -> VectorError {
     let fared = validate::validate(&[Vector { inputs, ..vector.clone() }], None).unwrap_or_else(|error| panic!("{error}"));
     assert_eq!((fared[0].n_failed, fared[0].n_passed), (1, 0), "{}", vector.id);
     fared[0].refused.first().unwrap_or_else(|| panic!("{}: it was asked", vector.id)).clone()

@@ -2,7 +2,7 @@
 
 use crate::cli::{Place, assert_same, code, refused, stderr, stdout};
 use expect_test::expect;
-use folkmoot::experiment::{Ended, How, Progress, Request, conduct};
+use folkmoot::experiment::{Conclusion, How, Progress, Request, conduct};
 use folkmoot::scenario::Scenario;
 use serde_json::Value;
 use std::fs;
@@ -120,7 +120,7 @@ fn runs_without_the_rule_go_on_where_they_were_stopped() {
         seen += u64::from(matches!(progress, Progress::Without));
         stop.store(seen >= 5, Ordering::Relaxed);
     });
-    assert!(matches!(ended, Ok(Ended::Stopped(runs)) if runs.total() == 150) && (5..150).contains(&seen));
+    assert!(matches!(ended, Ok(Conclusion::Stopped(runs)) if runs.total() == 150) && (5..150).contains(&seen));
     let kept = fs::read_to_string(out.join("compare.partial")).expect("they are kept");
     assert_eq!(kept.lines().count() as u64, 1 + seen);
     for args in [&["--out", "cut", "--resume"][..], &["--out", "whole"]] {

@@ -1,6 +1,6 @@
 //! What the page says first: which rule set to choose, by what, and at what price.
 
-use super::Told;
+use super::Report;
 use super::lines::half_taken;
 use super::numbers::{money, of_hundred, rounded, span, thousands, time};
 use super::sets::theft;
@@ -59,12 +59,12 @@ impl Verdict {
 
 impl Finding {
     /// Of the choice and the next best.
-    pub fn of(told: &Told) -> Finding {
-        let Brief { trials, choice, .. } = &told.brief;
+    pub fn of(report: &Report) -> Finding {
+        let Brief { trials, choice, .. } = &report.brief;
         let pair @ [best, next] = [choice.best, choice.next];
-        let [a, b] = pair.map(|set| told.name(set));
+        let [a, b] = pair.map(|set| report.name(set));
         let n = thousands(trials.n());
-        let (row, more) = match Verdict::of(&told.brief) {
+        let (row, more) = match Verdict::of(&report.brief) {
             Verdict::Better(row, more) => (row, more),
             Verdict::Alike => {
                 let price = format!("In {n} trials of each they cost the same money and the same time, as far as it matters.");
@@ -82,10 +82,10 @@ impl Finding {
         let hundred = |row: Row| pair.map(|set| of_hundred(trials.typical(set, row).unwrap_or(0.0)));
         let title = match row {
             Row::Taken => {
-                let thefts = told.variants.iter().map(|variant| theft(&variant.scenario));
+                let thefts = report.variants.iter().map(|variant| theft(&variant.scenario));
                 let when = thefts.reduce(|one, other| one.filter(|one| other.as_ref() == Some(one))).flatten();
                 let when = when.map_or_else(String::new, |when| format!(" if {when}"));
-                format!("{a} saves {}{when}", more_taken(told, pair))
+                format!("{a} saves {}{when}", more_taken(report, pair))
             }
             Row::Failed | Row::Paid | Row::Harmful | Row::Stopped | Row::Open | Row::Unpaid => {
                 let [own, other] = hundred(row);
@@ -115,7 +115,7 @@ impl Finding {
         let reads = pair.map(|set| rounded(trials.typical(set, Row::Taken).unwrap_or(0.0), half_taken(trials, set)));
         let dearer = trials.surely_more(Row::Taken, pair).filter(|_| reads[0] > reads[1]).map(|more| {
             let little = if more < trials.matters(Row::Taken) { ", less than 1 % of the money" } else { "" };
-            format!("But {} more is stolen{little}.", more_taken(told, [next, best]))
+            format!("But {} more is stolen{little}.", more_taken(report, [next, best]))
         });
         let worse = trials.surely_more(Row::Harmful, pair).filter(|more| *more > trials.matters(Row::Harmful));
         let worse = worse.map(|_| {
@@ -127,21 +127,21 @@ impl Finding {
         let slower = slower.map(|days| {
             format!("{} decision takes {} longer.", if dearer.is_some() || worse.is_some() { "A" } else { "But a" }, span(days))
         });
-        let price: Vec<String> = [also, dearer, worse, slower, third(told)].into_iter().flatten().collect();
+        let price: Vec<String> = [also, dearer, worse, slower, third(report)].into_iter().flatten().collect();
         Finding { title, price: price.join(" ") }
     }
 }
 
 /// How the one of three that is neither the choice nor the next best stands beside the choice: it may be what is in force today.
-fn third(told: &Told) -> Option<String> {
-    let Brief { trials, choice, .. } = &told.brief;
+fn third(report: &Report) -> Option<String> {
+    let Brief { trials, choice, .. } = &report.brief;
     let third = (0..trials.sets()).find(|set| ![choice.best, choice.next].contains(set)).filter(|_| trials.sets() == 3)?;
     let means = trials.means(0..trials.n());
     let row = trials.better_in([&means[choice.best], &means[third]])?;
     let more = trials.surely_more(row, [third, choice.best])?;
-    let (name, hundred) = (told.name(third), || more_of_hundred(trials, row, [third, choice.best], more));
+    let (name, hundred) = (report.name(third), || more_of_hundred(trials, row, [third, choice.best], more));
     Some(match row {
-        Row::Taken | Row::Paid => format!("{name} loses {} more.", more_taken(told, [choice.best, third])),
+        Row::Taken | Row::Paid => format!("{name} loses {} more.", more_taken(report, [choice.best, third])),
         Row::Failed => format!("With {name} {} more of 100 organisations stand still in the end.", hundred()),
         Row::Open => format!("{name} leaves {} more of 100 requests undecided.", hundred()),
         Row::Unpaid => format!("{name} has no money for {} more of 100 that it accepts.", hundred()),
@@ -163,10 +163,10 @@ pub const HALF_A_DAY: f64 = 0.5;
 
 /// Money that is taken under the second rule set and not under the first: as far as their rows on the page lie apart, or a reader who
 /// subtracts finds another sum; unless rounding made much of little.
-pub fn more_taken(told: &Told, pair: [usize; 2]) -> String {
-    let trials = &told.brief.trials;
+pub fn more_taken(report: &Report, pair: [usize; 2]) -> String {
+    let trials = &report.brief.trials;
     let [less, more] = pair.map(|set| rounded(trials.typical(set, Row::Taken).unwrap_or(0.0), half_taken(trials, set)));
-    let sign = told.currency();
+    let sign = report.currency();
     let found = trials.apart(Row::Taken, pair);
     let is_so = found.is_none_or(|found| (bounds(&found).0..=bounds(&found).1).contains(&(more - less)));
     if more > less && is_so {

@@ -1,11 +1,11 @@
 //! What the choice hangs on: luck, and what was assumed.
 
-use super::Told;
+use super::Report;
 use super::finding::{HALF_A_DAY, Verdict, more_of_hundred, more_taken};
 use super::numbers::{money, of_hundred, span, time};
 use super::words::{DRAWN, quoted};
 use crate::cli::figures::once;
-use crate::experiment::brief::{Asked, Asker, Brief, Means, Row, Step, Switch, Trials};
+use crate::experiment::brief::{Asker, Brief, Inquiry, Means, Row, Step, Switch, Trials};
 use crate::export::brief::{Answer, Question};
 use crate::story::words;
 
@@ -61,22 +61,22 @@ fn otherwise(brief: &Brief) -> Option<(usize, Vec<String>)> {
 }
 
 /// When another rule set is the better choice.
-pub fn condition(told: &Told) -> String {
-    let Some((other, mut cases)) = otherwise(&told.brief) else { return String::new() };
+pub fn condition(report: &Report) -> String {
+    let Some((other, mut cases)) = otherwise(&report.brief) else { return String::new() };
     // One more is named, as a riddle would take as much room.
     if cases.len() > DRAWN + 1 {
         let more = cases.split_off(DRAWN).len() as u32;
         cases.push(format!("in {} more cases", words::count(more)));
     }
-    format!("{} is better {}.", told.name(other), cases.join(", or "))
+    format!("{} is better {}.", report.name(other), cases.join(", or "))
 }
 
 /// How sure it is: luck, then assumptions, then the sum in the title.
-pub fn sure(told: &Told) -> String {
-    let quick = told.quick;
-    let Brief { choice, switches, asked, .. } = &told.brief;
-    let [best, next] = [choice.best, choice.next].map(|set| told.name(set));
-    let verdict = Verdict::of(&told.brief);
+pub fn sure(report: &Report) -> String {
+    let quick = report.quick;
+    let Brief { choice, switches, asked, .. } = &report.brief;
+    let [best, next] = [choice.best, choice.next].map(|set| report.name(set));
+    let verdict = Verdict::of(&report.brief);
     let (turned, varied, is_open) = (switches.len(), asked.len(), !verdict.is_clear());
     let luck = match verdict {
         Verdict::Alike => "It is not luck: more trials would hardly show a difference that matters.".to_owned(),
@@ -90,15 +90,15 @@ pub fn sure(told: &Told) -> String {
         (false, n) => {
             let many = words::count(n as u32);
             let turned = if is_open {
-                let better = once(switches.iter().map(|switch| told.name(nearest(switch).best)));
+                let better = once(switches.iter().map(|switch| report.name(nearest(switch).best)));
                 format!("But with {many} of {varied} assumptions changed {} is clearly better.", words::list(&better))
             } else {
                 format!("But {many} of {varied} assumptions would.")
             };
-            turned + &not_drawn(told)
+            turned + &not_drawn(report)
         }
     };
-    format!("{luck} {assumptions}{} {}", if is_open || quick { String::new() } else { stays(told) }, nothing_saved(told))
+    format!("{luck} {assumptions}{} {}", if is_open || quick { String::new() } else { stays(report) }, nothing_saved(report))
         .trim_end()
         .to_owned()
 }
@@ -107,27 +107,27 @@ pub fn sure(told: &Told) -> String {
 const TOLD: usize = 4;
 
 /// Cases in which another is the better choice and for which the page has no room by a picture.
-fn not_drawn(told: &Told) -> String {
-    let is_drawn = |switch: &Switch| drawn(&told.brief).any(|drawn| std::ptr::eq(drawn, switch));
-    let mut left: Vec<&Switch> = told.brief.switches.iter().filter(|switch| !is_drawn(switch)).collect();
+fn not_drawn(report: &Report) -> String {
+    let is_drawn = |switch: &Switch| drawn(&report.brief).any(|drawn| std::ptr::eq(drawn, switch));
+    let mut left: Vec<&Switch> = report.brief.switches.iter().filter(|switch| !is_drawn(switch)).collect();
     let more = left.split_off(left.len().min(TOLD)).len() as u32;
     left.sort_by_key(|switch| nearest(switch).best);
     let also = left.chunk_by(|one, other| nearest(one).best == nearest(other).best).map(|same| {
-        let best = told.brief.choice.best;
-        let gain = |switch: &Switch| beside(&told.brief.trials, nearest(switch), best, told.currency());
+        let best = report.brief.choice.best;
+        let gain = |switch: &Switch| beside(&report.brief.trials, nearest(switch), best, report.currency());
         let case = |switch: &&Switch| format!("if {} ({})", supposing(switch, &switch.steps), gain(switch));
         let cases: Vec<String> = same.iter().map(case).collect();
-        format!(" {} is better, too, {}.", told.name(nearest(same[0]).best), cases.join(", or "))
+        format!(" {} is better, too, {}.", report.name(nearest(same[0]).best), cases.join(", or "))
     });
     let more = if more > 0 { format!(" So it is in {} more cases.", words::count(more)) } else { String::new() };
     also.collect::<String>() + &more
 }
 
 /// What every board asks first, and does not turn the choice.
-fn stays(told: &Told) -> String {
-    let Brief { choice, asked, .. } = &told.brief;
-    let is_so = |asked: &&Asked| asked.asker == Asker::Board && asked.steps.iter().all(|step| step.best == choice.best);
-    let case = |asked: &Asked| {
+fn stays(report: &Report) -> String {
+    let Brief { choice, asked, .. } = &report.brief;
+    let is_so = |asked: &&Inquiry| asked.asker == Asker::Board && asked.steps.iter().all(|step| step.best == choice.best);
+    let case = |asked: &Inquiry| {
         let ends = [asked.steps.first(), asked.steps.last()].into_iter().flatten().filter(|step| !step.assumed);
         let ends: Vec<&str> = ends.map(|step| step.words.as_str()).collect();
         format!("if {}", suppose(&asked.when, &ends, &[]))
@@ -137,9 +137,9 @@ fn stays(told: &Told) -> String {
 }
 
 /// A case that readers can judge in which the choice stays, and what it saves is gone, or less than nothing.
-fn nothing_saved(told: &Told) -> String {
-    let Brief { trials, choice, asked, .. } = &told.brief;
-    if !matches!(Verdict::of(&told.brief), Verdict::Better(Row::Taken, _)) {
+fn nothing_saved(report: &Report) -> String {
+    let Brief { trials, choice, asked, .. } = &report.brief;
+    if !matches!(Verdict::of(&report.brief), Verdict::Better(Row::Taken, _)) {
         return String::new();
     }
     let little = trials.matters(Row::Taken);
@@ -150,7 +150,7 @@ fn nothing_saved(told: &Told) -> String {
     let plain = asked.iter().filter(|asked| asked.asker.is_no_modeller());
     let mut cases =
         plain.flat_map(|asked| asked.steps.iter().filter(is_gone).map(|step| suppose(&asked.when, &[&step.words], &asked.steps)));
-    cases.next().map_or_else(String::new, |case| format!("{} may save nothing, for example if {case}.", told.name(choice.best)))
+    cases.next().map_or_else(String::new, |case| format!("{} may save nothing, for example if {case}.", report.name(choice.best)))
 }
 
 /// How many assumptions turn the choice, in a line for the terminal.
@@ -172,15 +172,15 @@ pub fn turned(names: &[String], brief: &Brief) -> String {
 }
 
 /// A question with its answers, and the choice at each.
-pub fn question(switch: &Switch, told: &Told) -> Question {
-    let (trials, best) = (&told.brief.trials, told.brief.choice.best);
+pub fn question(switch: &Switch, report: &Report) -> Question {
+    let (trials, best) = (&report.brief.trials, report.brief.choice.best);
     let other = nearest(switch).best;
     let answer = |step: &Step| Answer {
         words: step.words.clone(),
         is_assumed: step.assumed,
         // What luck may have chosen as everything was assumed is no choice where nothing else speaks for it.
-        best: Some(step.best).filter(|set| *set != best || Verdict::of(&told.brief).is_clear()),
-        means: beside(trials, step, if step.best == best { other } else { best }, told.currency()),
+        best: Some(step.best).filter(|set| *set != best || Verdict::of(&report.brief).is_clear()),
+        means: beside(trials, step, if step.best == best { other } else { best }, report.currency()),
     };
     Question { ask: switch.ask.clone(), answers: switch.steps.iter().map(answer).collect() }
 }
@@ -229,10 +229,10 @@ fn as_safe(trials: &Trials, pair: [&Means; 2], sign: &str) -> String {
 }
 
 /// What nobody can compute, and what to choose by the answer.
-pub fn decide(told: &Told) -> String {
-    let Brief { trials, choice, .. } = &told.brief;
-    let Some((other, cases)) = otherwise(&told.brief) else { return weighed(told) };
-    let [best, name] = [choice.best, other].map(|set| told.name(set));
+pub fn decide(report: &Report) -> String {
+    let Brief { trials, choice, .. } = &report.brief;
+    let Some((other, cases)) = otherwise(&report.brief) else { return weighed(report) };
+    let [best, name] = [choice.best, other].map(|set| report.name(set));
     // What the other costs if all is as assumed; waiting and good work that is stopped it costs in any case.
     let more = |row: Row| trials.surely_more(row, [other, choice.best]).filter(|more| *more > trials.matters(row));
     let slower = trials.surely_more(Row::Wait, [other, choice.best]).filter(|days| *days >= HALF_A_DAY);
@@ -241,7 +241,7 @@ pub fn decide(told: &Told) -> String {
         let wait = |set: usize| nearest(switch).means[set][Row::Wait as usize].unwrap_or(f64::INFINITY);
         wait(other) >= wait(choice.best) + HALF_A_DAY
     };
-    let always = slower.filter(|_| told.brief.switches.iter().filter(|switch| nearest(switch).best == other).all(is_slower));
+    let always = slower.filter(|_| report.brief.switches.iter().filter(|switch| nearest(switch).best == other).all(is_slower));
     let but = always.map_or_else(String::new, |days| format!("; decisions then take {} longer", span(days)));
     let hundred = |row: Row, more: f64| more_of_hundred(trials, row, [other, choice.best], more);
     let costs = [
@@ -252,11 +252,11 @@ pub fn decide(told: &Told) -> String {
         more(Row::Unpaid).map(|more| format!("no money for {} more of 100 that are accepted", hundred(Row::Unpaid, more))),
         more(Row::Harmful).map(|more| format!("{} more of 100 bad ideas paid", hundred(Row::Harmful, more))),
         more(Row::Failed).map(|more| format!("{} more of 100 organisations at a standstill", hundred(Row::Failed, more))),
-        more(Row::Taken).map(|_| format!("{} more stolen", more_taken(told, [choice.best, other]))),
+        more(Row::Taken).map(|_| format!("{} more stolen", more_taken(report, [choice.best, other]))),
     ];
     let costs: Vec<String> = costs.into_iter().flatten().collect();
-    let verdict = Verdict::of(&told.brief);
-    if !verdict.is_clear() && !speaks_for(told, [choice.best, other]) {
+    let verdict = Verdict::of(&report.brief);
+    if !verdict.is_clear() && !speaks_for(report, [choice.best, other]) {
         return format!("Choose {name}: it is better {}, and nothing that we tried speaks against it.", cases.join(", or "));
     }
     let if_not = match verdict {
@@ -265,7 +265,7 @@ pub fn decide(told: &Told) -> String {
         Verdict::Hardly | Verdict::Better(..) => format!("we recommend {best}"),
     };
     // Where none is better, its price without its gain would mislead.
-    let saves = trials.surely_more(Row::Taken, [choice.best, other]).map(|_| more_taken(told, [other, choice.best]));
+    let saves = trials.surely_more(Row::Taken, [choice.best, other]).map(|_| more_taken(report, [other, choice.best]));
     let saves = saves.map_or_else(String::new, |less| format!(", but {less} less stolen"));
     let then = if costs.is_empty() || !verdict.is_clear() {
         String::new()
@@ -288,8 +288,8 @@ pub fn decide(told: &Told) -> String {
 }
 
 /// Whether the first rule set has a better answer than the second to any question that was varied.
-fn speaks_for(told: &Told, [one, other]: [usize; 2]) -> bool {
-    let Brief { trials, asked, .. } = &told.brief;
+fn speaks_for(report: &Report, [one, other]: [usize; 2]) -> bool {
+    let Brief { trials, asked, .. } = &report.brief;
     let is_better = |step: &Step| !step.assumed && trials.better_in([&step.means[one], &step.means[other]]).is_some();
     asked.iter().any(|asked| asked.steps.iter().any(is_better))
 }
@@ -308,15 +308,15 @@ fn about(row: Row) -> &'static str {
 }
 
 /// Where the next best is surely better in something that matters, too, the order of the two is a judgement and no result.
-fn weighed(told: &Told) -> String {
-    let Brief { trials, choice, .. } = &told.brief;
-    let Verdict::Better(won, _) = Verdict::of(&told.brief) else { return String::new() };
+fn weighed(report: &Report) -> String {
+    let Brief { trials, choice, .. } = &report.brief;
+    let Verdict::Better(won, _) = Verdict::of(&report.brief) else { return String::new() };
     let is_lost =
         |row: &&Row| trials.surely_more(**row, [choice.best, choice.next]).is_some_and(|more| more > trials.matters(**row));
     let lost = [Row::Taken, Row::Stopped, Row::Open, Row::Unpaid, Row::Harmful, Row::Wait].iter().find(is_lost);
-    let next = told.name(choice.next);
+    let next = report.name(choice.next);
     if lost.is_none() && trials.surely_more(Row::Taken, [choice.best, choice.next]).is_some() {
-        let more = more_taken(told, [choice.next, choice.best]);
+        let more = more_taken(report, [choice.next, choice.best]);
         return format!(
             "Does {more} matter more to you than {}? We count less than 1 % of the money as nothing. If it does, choose {next}.",
             about(won)

@@ -81,7 +81,7 @@ enum Readers {
 const SCREENED: u64 = 50;
 
 /// Everything that the page tells.
-struct Told<'a> {
+struct Report<'a> {
     variants: &'a [Variant],
     names: Vec<String>,
     brief: Brief,
@@ -92,7 +92,7 @@ struct Told<'a> {
     again: String,
 }
 
-impl Told<'_> {
+impl Report<'_> {
     /// What a rule set is called in a sentence.
     fn name(&self, set: usize) -> String {
         quoted(&self.names[set])
@@ -113,7 +113,7 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let names = names(&variants)?;
     let trials = args.trials.unwrap_or(if args.quick { 200 } else { 1000 });
     let brief = lived(&variants, trials, if args.quick { 0 } else { SCREENED }, args.threads)?;
-    let told = Told {
+    let report = Report {
         variants: &variants,
         names,
         brief,
@@ -122,18 +122,18 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
         researchers: args.readers.is_some(),
         again: line(args, trials, variants[0].scenario.seed),
     };
-    let page = words::page(&told);
+    let page = words::page(&report);
     talk::print(&words::briefly(&page))?;
     let mut files = vec![("brief.html".to_owned(), html(&page).into_bytes())];
-    if told.researchers {
-        files.push(("trials.csv".to_owned(), researchers::data(&told)));
+    if report.researchers {
+        files.push(("trials.csv".to_owned(), researchers::data(&report)));
     }
     results::replace(&args.out, &files)?;
     let file = args.out.join("brief.html");
     talk::say(&format!("results: {}", file.display()));
     // Tables for researchers take as many sheets as they need.
-    browser::print(&file, if told.researchers { usize::MAX } else { 1 + usize::from(page.power.is_some()) });
-    if told.quick {
+    browser::print(&file, if report.researchers { usize::MAX } else { 1 + usize::from(page.power.is_some()) });
+    if report.quick {
         talk::say("without --quick the page says which assumptions would turn the choice");
     }
     Ok(ExitCode::SUCCESS)

@@ -1,6 +1,6 @@
 //! Who holds power, on a page of its own.
 
-use super::Told;
+use super::Report;
 use super::numbers::of_hundred;
 use super::sets::pledged;
 use crate::export::brief::Power;
@@ -10,10 +10,10 @@ use crate::text::capital;
 use std::collections::BTreeSet;
 
 /// Who gives, who votes and who turns decisions, under each rule set.
-pub fn power(told: &Told) -> Option<Power> {
-    let trials = &told.brief.trials;
+pub fn power(report: &Report) -> Option<Power> {
+    let trials = &report.brief.trials;
     let of = |set: usize| {
-        let scenario = &told.variants[set].scenario;
+        let scenario = &report.variants[set].scenario;
         let pledged = |group: usize| pledged(scenario, group);
         let total: f64 = (0..scenario.groups.len()).map(pledged).sum();
         // The rules by which most of the money is decided, as the first page tells them.
@@ -25,7 +25,7 @@ pub fn power(told: &Told) -> Option<Power> {
         let is_told = is_game && stages().all(|stage| stage.mechanism.tells_who_turned_it());
         let shares = |group: usize| {
             let given = (total > 0.0).then(|| pledged(group) / total);
-            let ([votes, could], did) = (told.brief.first_day[set][group], trials.turned(set, group).filter(|_| is_told));
+            let ([votes, could], did) = (report.brief.first_day[set][group], trials.turned(set, group).filter(|_| is_told));
             (capital(&scenario.people(group)), vec![given, votes, could.filter(|_| is_game), did])
         };
         (0..scenario.groups.len()).map(shares).collect::<Vec<_>>()
@@ -45,7 +45,7 @@ pub fn power(told: &Told) -> Option<Power> {
     if sets.iter().flatten().any(|(_, shares)| shares[3].is_none()) {
         sets.iter_mut().flatten().for_each(|(_, shares)| shares[3] = None);
     }
-    let finding = shift(told, &sets).or_else(|| gap(told, &sets))?;
+    let finding = shift(report, &sets).or_else(|| gap(report, &sets))?;
     let mut columns = COLUMNS.to_vec();
     // Where every seat has one vote, a column would stand there twice.
     let read = |share: Option<f64>| share.map(|share| (100.0 * share).round());
@@ -60,7 +60,7 @@ pub fn power(told: &Told) -> Option<Power> {
     }
     let explained: String =
         columns.iter().filter(|(_, note)| !note.is_empty()).map(|(name, note)| format!(" {name}: {note}.")).collect();
-    sets.iter_mut().zip(told.variants).for_each(|(groups, variant)| count(groups, &variant.scenario));
+    sets.iter_mut().zip(report.variants).for_each(|(groups, variant)| count(groups, &variant.scenario));
     Some(Power {
         finding,
         columns: columns.iter().map(|(name, _)| (*name).to_owned()).collect(),
@@ -84,9 +84,9 @@ fn count(groups: &mut Groups, scenario: &Scenario) {
 type Groups = Vec<(String, Vec<Option<f64>>)>;
 
 /// Whose say changes most between the choice and the next best, if it changes by more than a few decisions.
-fn shift(told: &Told, sets: &[Groups]) -> Option<String> {
+fn shift(report: &Report, sets: &[Groups]) -> Option<String> {
     const FEW: f64 = 0.05;
-    let pair = [told.brief.choice.best, told.brief.choice.next];
+    let pair = [report.brief.choice.best, report.brief.choice.next];
     let did = |groups: &Groups, name: &str| {
         let found = groups.iter().find(|(group, _)| group == name);
         found.map_or(Some(0.0), |(_, shares)| shares[3])
@@ -95,7 +95,7 @@ fn shift(told: &Told, sets: &[Groups]) -> Option<String> {
     let shifts = names.filter_map(|name| Some((name, did(&sets[pair[0]], name)?, did(&sets[pair[1]], name)?)));
     let widest = shifts.max_by(|one, other| (one.1 - one.2).abs().total_cmp(&(other.1 - other.2).abs()));
     let (group, now, then) = widest.filter(|(_, now, then)| (now - then).abs() > FEW)?;
-    let [a, b] = pair.map(|set| told.name(set));
+    let [a, b] = pair.map(|set| report.name(set));
     let ((most, there), (least, here)) = if now > then { ((now, a), (then, b)) } else { ((then, b), (now, a)) };
     let least = if least <= 0.0 { "none".to_owned() } else { of_hundred(least) };
     let (group, most) = (group.to_lowercase(), of_hundred(most));
@@ -114,14 +114,14 @@ fn say(share: f64) -> String {
 }
 
 /// Whoever decides much more, or much less, than the money that they give, under the rule set that is best.
-fn gap(told: &Told, sets: &[Groups]) -> Option<String> {
-    let best = told.brief.choice.best;
+fn gap(report: &Report, sets: &[Groups]) -> Option<String> {
+    let best = report.brief.choice.best;
     let of =
         |shares: &[Option<f64>]| shares[0].zip(shares[3].or(shares[1])).map(|(given, has)| (given, has, (given - has).abs()));
     let widest = sets[best].iter().filter_map(|group| Some((group, of(&group.1)?)));
     let (widest, (given, has, _)) = widest.max_by(|(_, one), (_, other)| one.2.total_cmp(&other.2))?;
     let (group, shares) = widest;
-    let (s, sign) = (if group.ends_with('s') { "" } else { "s" }, told.currency());
+    let (s, sign) = (if group.ends_with('s') { "" } else { "s" }, report.currency());
     let money = if given <= 0.0 { "no money".to_owned() } else { format!("{} of every {sign}100", of_hundred(given)) };
     let has = match shares[3] {
         Some(did) if did <= 0.0 => "; without them, no decision would have gone differently".to_owned(),
@@ -130,7 +130,7 @@ fn gap(told: &Told, sets: &[Groups]) -> Option<String> {
     };
     // What the choice does not change is no merit of the best.
     let is_same = sets.iter().all(|groups| groups.contains(widest));
-    let under = if is_same { "Whichever rules you choose".to_owned() } else { format!("With {}", told.name(best)) };
+    let under = if is_same { "Whichever rules you choose".to_owned() } else { format!("With {}", report.name(best)) };
     Some(format!("{under}, the {} give{s} {money}{has}.", group.to_lowercase()))
 }
 

@@ -1,7 +1,7 @@
 //! What stands behind the page, for those who check it: every number with its interval, every assumption, and what a paper has to say.
 
-use super::Told;
-use crate::experiment::brief::{Asked, LEVEL, Row, Step, bounds};
+use super::Report;
+use crate::experiment::brief::{Inquiry, LEVEL, Row, Step, bounds};
 use crate::export::brief::Table;
 use crate::folder::csv_table;
 use crate::stats::{proportion, quantile_interval, t_interval};
@@ -33,19 +33,19 @@ fn shown(row: Row, value: f64) -> String {
 }
 
 /// All tables of the page for researchers.
-pub fn tables(told: &Told) -> Vec<Table> {
-    let mut tables = vec![means(told), differences(told)];
-    if !told.brief.asked.is_empty() {
-        let mut rows = assumptions(&told.names, &told.brief.asked);
+pub fn tables(report: &Report) -> Vec<Table> {
+    let mut tables = vec![means(report), differences(report)];
+    if !report.brief.asked.is_empty() {
+        let mut rows = assumptions(&report.names, &report.brief.asked);
         let head = rows.remove(0);
         tables.push(Table { title: "Every assumption, one at a time".to_owned(), head, rows });
     }
-    tables.push(report(told));
+    tables.push(checklist(report));
     tables
 }
 
-fn means(told: &Told) -> Table {
-    let trials = &told.brief.trials;
+fn means(report: &Report) -> Table {
+    let trials = &report.brief.trials;
     let cell = |set: usize, row: Row| {
         let mut values = trials.values(set, row);
         let interval = match row {
@@ -68,14 +68,14 @@ fn means(told: &Told) -> Table {
     };
     Table {
         title: format!("Means over {} trials, of waits the middle trial; in brackets 95 % intervals", trials.n()),
-        head: ["what is compared".to_owned()].into_iter().chain(told.names.clone()).collect(),
+        head: ["what is compared".to_owned()].into_iter().chain(report.names.clone()).collect(),
         rows: Row::ALL.map(line).to_vec(),
     }
 }
 
-fn differences(told: &Told) -> Table {
-    let trials = &told.brief.trials;
-    let best = told.brief.choice.best;
+fn differences(report: &Report) -> Table {
+    let trials = &report.brief.trials;
+    let best = report.brief.choice.best;
     let others: Vec<usize> = (0..trials.sets()).filter(|set| *set != best).collect();
     let cell = |set: usize, row: Row| {
         let Some(found) = trials.apart(row, [best, set]) else { return "no value".to_owned() };
@@ -84,14 +84,14 @@ fn differences(told: &Told) -> Table {
     };
     let line = |row: Row| [named(row)[0].to_owned()].into_iter().chain(others.iter().map(|&set| cell(set, row))).collect();
     Table {
-        title: format!("Less what \u{2018}{}\u{2019} has, trial by trial under the same dice", told.names[best]),
-        head: ["what is compared".to_owned()].into_iter().chain(others.iter().map(|&set| told.names[set].clone())).collect(),
+        title: format!("Less what \u{2018}{}\u{2019} has, trial by trial under the same dice", report.names[best]),
+        head: ["what is compared".to_owned()].into_iter().chain(others.iter().map(|&set| report.names[set].clone())).collect(),
         rows: Row::ALL.map(line).to_vec(),
     }
 }
 
 /// Every answer to every question that was not assumed: the choice, and under each rule set money taken and wait. The first row is the header.
-pub fn assumptions(names: &[String], asked: &[Asked]) -> Vec<Vec<String>> {
+pub fn assumptions(names: &[String], asked: &[Inquiry]) -> Vec<Vec<String>> {
     let head = ["question", "answer", "best choice"].map(str::to_owned).into_iter();
     let columns = ["money stolen", "days of waiting"].map(|what| names.iter().map(move |name| format!("{what}: {name}")));
     let mut rows: Vec<Vec<String>> = vec![head.chain(columns.into_iter().flatten()).chain(["trials".to_owned()]).collect()];
@@ -113,8 +113,8 @@ pub fn assumptions(names: &[String], asked: &[Asked]) -> Vec<Vec<String>> {
 }
 
 /// Every trial, for whoever wants to compute something else from it.
-pub fn data(told: &Told) -> Vec<u8> {
-    let trials = &told.brief.trials;
+pub fn data(report: &Report) -> Vec<u8> {
+    let trials = &report.brief.trials;
     let head = ["trial", "rule_set"].map(str::to_owned).into_iter().chain(Row::ALL.map(|row| named(row)[1].to_owned()));
     // `survived` is turned on the page, so that less is better of everything; here it is what its name says.
     let cell = |row: Row, value: Option<f64>| {
@@ -122,7 +122,7 @@ pub fn data(told: &Told) -> Vec<u8> {
     };
     let of = |trial: usize, set: usize| {
         let cells = Row::ALL.map(|row| cell(row, trials.value(set, trial, row)));
-        [trial.to_string(), told.names[set].clone()].into_iter().chain(cells).collect::<Vec<String>>()
+        [trial.to_string(), report.names[set].clone()].into_iter().chain(cells).collect::<Vec<String>>()
     };
     let rows = (0..trials.n()).flat_map(|trial| (0..trials.sets()).map(move |set| (trial, set)));
     csv_table([head.collect::<Vec<String>>()].into_iter().chain(rows.map(|(trial, set)| of(trial, set))))
@@ -133,8 +133,8 @@ pub fn data(told: &Told) -> Vec<u8> {
 /// # Source
 /// Monks and others, "Strengthening the reporting of empirical simulation studies: Introducing the STRESS guidelines" (2019); Grimm and
 /// others, "The ODD Protocol for Describing Agent-Based and Other Simulation Models: A Second Update" (2020).
-fn report(told: &Told) -> Table {
-    let first = &told.variants[0].scenario;
+fn checklist(report: &Report) -> Table {
+    let first = &report.variants[0].scenario;
     let days = |ticks| crate::story::words::length(first.clock, ticks);
     let groups: Vec<String> =
         (0..first.groups.len()).map(|group| format!("{} ({})", first.people(group), first.groups[group].count)).collect();
@@ -142,7 +142,7 @@ fn report(told: &Told) -> Table {
         crate::units::Ticks(0) => "nothing".to_owned(),
         begin => format!("the first {}", days(begin)),
     };
-    let assumptions = match told.brief.asked.len() {
+    let assumptions = match report.brief.asked.len() {
         0 => "None was varied.".to_owned(),
         n => format!("{n} questions, each halved and doubled for all rule sets, are in the table above."),
     };
@@ -170,7 +170,7 @@ fn report(told: &Told) -> Table {
         (
             "Experimentation (STRESS 4)",
             format!("{} trials of each rule set; trial r of all of them meets the same dice. Root of all randomness: {}. Left out of the numbers: {left_out}.",
-                told.brief.trials.n(), first.seed),
+                report.brief.trials.n(), first.seed),
         ),
         (
             "Implementation and code (STRESS 5 and 6)",

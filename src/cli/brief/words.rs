@@ -6,7 +6,7 @@ use super::lines::lines;
 use super::numbers::{money, of_hundred, span, thousands, time};
 use super::power::power;
 use super::sets::side_by_side;
-use super::{Told, researchers};
+use super::{Report, researchers};
 use crate::experiment::brief::Change;
 use crate::export::brief::{Attempt, Page};
 use crate::scenario::Scenario;
@@ -25,9 +25,9 @@ const MORE_OFTEN: f64 = 3.0;
 const OTHER_ATTACK: &str = "Not all face the same attack: this compares organisations, not only rules.";
 
 /// The whole page.
-pub fn page(told: &Told) -> Page {
-    let Told { variants, names, brief, changes, researchers, again, .. } = told;
-    let finding = Finding::of(told);
+pub fn page(report: &Report) -> Page {
+    let Report { variants, names, brief, changes, researchers, again, .. } = report;
+    let finding = Finding::of(report);
     let scenarios: Vec<&Scenario> = variants.iter().map(|variant| &variant.scenario).collect();
     let (common, is_same, sets) = side_by_side(&scenarios, names, changes);
     let first = scenarios[0];
@@ -35,7 +35,7 @@ pub fn page(told: &Told) -> Page {
     Page {
         finding: finding.title,
         price: if is_same { finding.price } else { format!("{} {OTHER_ATTACK}", finding.price).trim_start().to_owned() },
-        condition: condition(told),
+        condition: condition(report),
         common,
         sets,
         lines: lines(brief, &first.currency),
@@ -44,13 +44,13 @@ pub fn page(told: &Told) -> Page {
             thousands(brief.trials.n()),
             span(days)
         ),
-        attempt: brief.attempt.as_ref().filter(|attempt| is_same && is_telling(attempt)).map(|attempt| self::attempt(attempt, told)),
-        sure: sure(told),
-        questions: drawn(brief).map(|switch| question(switch, told)).collect(),
-        decide: decide(told),
-        change: brief.change.as_ref().map_or_else(|| unchanged(told), |change| self::change(change, told)),
-        power: power(told),
-        tables: if *researchers { researchers::tables(told) } else { Vec::new() },
+        attempt: brief.attempt.as_ref().filter(|attempt| is_same && is_telling(attempt)).map(|attempt| self::attempt(attempt, report)),
+        sure: sure(report),
+        questions: drawn(brief).map(|switch| question(switch, report)).collect(),
+        decide: decide(report),
+        change: brief.change.as_ref().map_or_else(|| unchanged(report), |change| self::change(change, report)),
+        power: power(report),
+        tables: if *researchers { researchers::tables(report) } else { Vec::new() },
         note: "A simulation: it compares rules and does not forecast. The best choice is what lasts, then what keeps the money, leaves nothing undecided or unpaid, pays \
                good requests, stops bad ideas, is fast. Too little to count: 10 of 100 organisations, 1 % of the money, 5 of 100 requests (15 undecided or unpaid), a day."
             .to_owned(),
@@ -73,8 +73,8 @@ pub fn quoted(name: &str) -> String {
     format!("\u{2018}{name}\u{2019}")
 }
 
-fn attempt(attempt: &crate::experiment::brief::Attempt, told: &Told) -> Attempt {
-    let sign = told.currency();
+fn attempt(attempt: &crate::experiment::brief::Attempt, report: &Report) -> Attempt {
+    let sign = report.currency();
     let longest = attempt.ends.iter().map(|end| end.days).fold(1.0, f64::max);
     let asks = |money: crate::units::Money| self::money(sign, money.major(), 0.02 * money.major());
     let way = |end: &crate::experiment::brief::End| {
@@ -106,18 +106,18 @@ fn attempt(attempt: &crate::experiment::brief::Attempt, told: &Told) -> Attempt 
 }
 
 /// Says so where a change of a rule was looked for and none helps.
-fn unchanged(told: &Told) -> String {
-    let Some(switch) = told.brief.sought().next() else { return String::new() };
+fn unchanged(report: &Report) -> String {
+    let Some(switch) = report.brief.sought().next() else { return String::new() };
     format!(
         "We found none: no number in the rules of {}, halved or doubled, makes them as safe if {}.",
-        told.name(told.brief.choice.best),
+        report.name(report.brief.choice.best),
         supposing_least(switch)
     )
 }
 
 /// The change of a rule that helps, with what it is worth and its price.
-fn change(change: &Change, told: &Told) -> String {
-    let sign = told.currency();
+fn change(change: &Change, report: &Report) -> String {
+    let sign = report.currency();
     let taken = |[before, after]: [f64; 2]| [after, before].map(|taken| money(sign, taken, 0.05 * taken));
     let ([now, before], [then, otherwise]) = (taken(change.taken), taken(change.supposed));
     let [wait, longer] = change.wait.map(time);
@@ -125,6 +125,6 @@ fn change(change: &Change, told: &Told) -> String {
     format!(
         "\u{201c}{}\u{201d} Then {now} is stolen, not {before}; if {}, {then}, not {otherwise}. {price} {wait}.",
         capital(change.rule[1].trim_start_matches("Then, ")),
-        supposing_least(&told.brief.switches[change.switch])
+        supposing_least(&report.brief.switches[change.switch])
     )
 }

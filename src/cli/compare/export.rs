@@ -1,11 +1,11 @@
 //! What `--out` leaves: two tables and a picture.
 
-use super::Told;
+use super::Report;
 use crate::cli::figures::{apart, header};
 use crate::cli::{Failure, results};
 use crate::experiment::compare::{Contrast, LEVEL, Pair, contrasts};
-use crate::export::{Drawn, Effect, Picture};
-use crate::folder::{KEPT, csv_table, refuse_old, refuse_results, stems};
+use crate::export::{Chart, Effect, Picture};
+use crate::folder::{CHECKPOINT, csv_table, refuse_old, refuse_results, stems};
 use crate::story::outcome_word;
 use std::path::Path;
 
@@ -19,7 +19,7 @@ const CHANGES: &str = "changes.csv";
 /// `--resume` is given.
 pub fn refuse(folder: &Path, force: bool, resume: bool) -> Result<(), Failure> {
     refuse_results(folder)?;
-    let beginning = folder.join(KEPT);
+    let beginning = folder.join(CHECKPOINT);
     if beginning.exists() && !resume && !force {
         let hint = "`--resume` goes on with it, `--force` replaces it, `--out DIR` writes elsewhere";
         return Err(Failure::wrong(&beginning.display().to_string(), "an unfinished comparison", "a new folder", hint));
@@ -33,13 +33,13 @@ pub fn refuse(folder: &Path, force: bool, resume: bool) -> Result<(), Failure> {
 ///
 /// # Errors
 /// When the disk refuses.
-pub fn write(told: &Told, folder: &Path, command: &str) -> Result<(), Failure> {
-    let names: Vec<&str> = told.variants.iter().map(|variant| variant.label.as_str()).collect();
-    let mut files = vec![(CONTRASTS.to_owned(), contrasts(&told.verdict, &names)), (CHANGES.to_owned(), changes(told))];
+pub fn write(report: &Report, folder: &Path, command: &str) -> Result<(), Failure> {
+    let names: Vec<&str> = report.variants.iter().map(|variant| variant.label.as_str()).collect();
+    let mut files = vec![(CONTRASTS.to_owned(), contrasts(&report.verdict, &names)), (CHANGES.to_owned(), changes(report))];
     if cfg!(feature = "plots") {
-        let names = stems("contrasts", told.verdict.pairs.iter().map(|pair| labels(told, pair).to_vec()));
-        for (pair, stem) in told.verdict.pairs.iter().zip(names) {
-            files.extend(results::picture(&format!("plots/{stem}"), picture(told, pair, command).draw()));
+        let names = stems("contrasts", report.verdict.pairs.iter().map(|pair| labels(report, pair).to_vec()));
+        for (pair, stem) in report.verdict.pairs.iter().zip(names) {
+            files.extend(results::picture(&format!("plots/{stem}"), picture(report, pair, command).draw()));
         }
     }
     results::replace(folder, &files)
@@ -52,11 +52,11 @@ const DRAWN: usize = 30;
 const HEADLINES: [&str; 4] = ["money_diverted", "delay_median_days", "good_blocked_share", "survived"];
 
 /// The first two of them that surely differ, with how much.
-fn headlines(told: &Told, pair: &Pair) -> String {
+fn headlines(report: &Report, pair: &Pair) -> String {
     let of = |id: &&str| {
-        let column = |contrast: &&Contrast| told.verdict.standings[contrast.metric].metric.id == **id;
+        let column = |contrast: &&Contrast| report.verdict.standings[contrast.metric].metric.id == **id;
         let contrast = pair.contrasts.iter().find(column).filter(|contrast| contrast.p_holm.is_some_and(|p| p <= 1.0 - LEVEL))?;
-        let metric = &told.verdict.standings[contrast.metric].metric;
+        let metric = &report.verdict.standings[contrast.metric].metric;
         let difference = super::words::difference(metric, contrast);
         let difference = difference.split(' ').next().unwrap_or_default();
         Some(format!("{} {difference}{}", crate::metrics::name(id), apart(metric.unit)))
@@ -66,10 +66,10 @@ fn headlines(told: &Told, pair: &Pair) -> String {
 }
 
 /// What the picture of a pair is drawn from: the metrics that differ in any run.
-fn picture<'t>(told: &'t Told, pair: &Pair, command: &'t str) -> Picture<'t> {
-    let [a, b] = pair.of.map(|which| told.variants[which].title());
+fn picture<'t>(report: &'t Report, pair: &Pair, command: &'t str) -> Picture<'t> {
+    let [a, b] = pair.of.map(|which| report.variants[which].title());
     let effect = |contrast: &Contrast| {
-        let metric = &told.verdict.standings[contrast.metric].metric;
+        let metric = &report.verdict.standings[contrast.metric].metric;
         let paired = contrast.paired.filter(|paired| paired.p.is_some_and(|p| p < 1.0))?;
         let interval = paired.interval?;
         Some(Effect {
@@ -93,28 +93,28 @@ fn picture<'t>(told: &'t Told, pair: &Pair, command: &'t str) -> Picture<'t> {
     };
     rows.truncate(DRAWN);
     Picture {
-        title: format!("From \u{2018}{a}\u{2019} to \u{2018}{b}\u{2019}: {}", headlines(told, pair)),
+        title: format!("From \u{2018}{a}\u{2019} to \u{2018}{b}\u{2019}: {}", headlines(report, pair)),
         question: String::new(),
         note: format!(
             "{} runs of each under the same dice, seed {}; {} of {} proposals had another fate.{left_out}",
-            told.replicates, told.variants[0].scenario.seed, changes.changed, changes.matched
+            report.replicates, report.variants[0].scenario.seed, changes.changed, changes.matched
         ),
         command,
-        drawn: Drawn::Effects(rows),
+        drawn: Chart::Effects(rows),
     }
 }
 
-fn labels<'t>(told: &'t Told, pair: &Pair) -> [&'t str; 2] {
-    pair.of.map(|which| told.variants[which].label.as_str())
+fn labels<'t>(report: &'t Report, pair: &Pair) -> [&'t str; 2] {
+    pair.of.map(|which| report.variants[which].label.as_str())
 }
 
 const CHANGE_COLUMNS: &str = "a,b,from,to,n,harmful,parted_a,parted_b,replicate,proposal,told_a,told_b";
 
-fn changes(told: &Told) -> Vec<u8> {
+fn changes(report: &Report) -> Vec<u8> {
     let head = std::iter::once(header(CHANGE_COLUMNS));
-    let rows = told.verdict.pairs.iter().flat_map(|pair| {
+    let rows = report.verdict.pairs.iter().flat_map(|pair| {
         pair.changes.kinds().into_iter().map(move |change| {
-            let [a, b] = labels(told, pair);
+            let [a, b] = labels(report, pair);
             let [from, to] = change.outcomes.map(|outcome| outcome.map_or("open", outcome_word));
             let example = &change.example;
             let mut row: Vec<String> = [a, b, from, to].map(str::to_owned).to_vec();

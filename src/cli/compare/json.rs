@@ -1,6 +1,6 @@
 //! A comparison as one JSON object.
 
-use super::Told;
+use super::Report;
 use crate::cli::words::{in_json, of_pairs, with};
 use crate::experiment::compare::{Change, Contrast, Pair};
 use crate::runs::MODEL_VERSION;
@@ -8,23 +8,23 @@ use crate::story::outcome_word;
 use serde_json::{Map, Value, json};
 
 /// The whole.
-pub fn of(told: &Told) -> String {
-    let scenarios: Vec<Value> = told
+pub fn of(report: &Report) -> String {
+    let scenarios: Vec<Value> = report
         .variants
         .iter()
-        .zip(&told.verdict.failed)
+        .zip(&report.verdict.failed)
         .map(|(variant, failed)| {
-            let command = variant.run(told.replicates);
+            let command = variant.run(report.replicates);
             json!({ "label": variant.label, "scenario": variant.scenario.name, "command": command, "runs_failed": failed })
         })
         .collect();
-    let standings = told.verdict.standings.iter();
+    let standings = report.verdict.standings.iter();
     let metrics: Map<String, Value> =
         standings.map(|standing| (standing.metric.id.clone(), json!({ "n": standing.n, "best": standing.best }))).collect();
-    let pairs: Vec<Value> = told.verdict.pairs.iter().map(|pair| of_pair(told, pair)).collect();
+    let pairs: Vec<Value> = report.verdict.pairs.iter().map(|pair| of_pair(report, pair)).collect();
     let object = json!({
-        "seed": in_json(told.variants[0].scenario.seed),
-        "replicates": told.replicates,
+        "seed": in_json(report.variants[0].scenario.seed),
+        "replicates": report.replicates,
         "model_version": MODEL_VERSION,
         "scenarios": scenarios,
         "metrics": metrics,
@@ -33,16 +33,16 @@ pub fn of(told: &Told) -> String {
     format!("{object}\n")
 }
 
-fn of_pair(told: &Told, pair: &Pair) -> Value {
-    let id = |contrast: &Contrast| told.verdict.standings[contrast.metric].metric.id.clone();
+fn of_pair(report: &Report, pair: &Pair) -> Value {
+    let id = |contrast: &Contrast| report.verdict.standings[contrast.metric].metric.id.clone();
     let metrics: Map<String, Value> = pair.contrasts.iter().map(|contrast| (id(contrast), numbers(contrast))).collect();
-    let changes: Vec<Value> = pair.changes.kinds().iter().map(|change| of_change(told, pair, change)).collect();
-    let [a, b] = pair.of.map(|which| &told.variants[which].label);
+    let changes: Vec<Value> = pair.changes.kinds().iter().map(|change| of_change(report, pair, change)).collect();
+    let [a, b] = pair.of.map(|which| &report.variants[which].label);
     json!({
         "a": a,
         "b": b,
         "metrics": metrics,
-        "warning": super::words::warning(told, pair),
+        "warning": super::words::warning(report, pair),
         "fates": {
             "submitted_a": pair.changes.submitted[0],
             "submitted_b": pair.changes.submitted[1],
@@ -64,10 +64,10 @@ fn numbers(contrast: &Contrast) -> Value {
     with(of_pairs(paired, contrast.p_holm), more)
 }
 
-fn of_change(told: &Told, pair: &Pair, change: &Change) -> Value {
+fn of_change(report: &Report, pair: &Pair, change: &Change) -> Value {
     let [from, to] = change.outcomes.map(|outcome| outcome.map_or("open", outcome_word));
     let example = &change.example;
-    let [trace_a, trace_b] = pair.of.map(|which| told.variants[which].trace(example.replicate, &example.proposal));
+    let [trace_a, trace_b] = pair.of.map(|which| report.variants[which].trace(example.replicate, &example.proposal));
     json!({
         "from": from,
         "to": to,

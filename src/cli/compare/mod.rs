@@ -10,7 +10,7 @@ use super::line::Line;
 use super::scenario::{self, Edit};
 use super::variant::{self, Files, Variant};
 use super::{EXIT_CODES, Failure, brief, progress, talk};
-use crate::experiment::compare::{self as experiment, Contest, Kept};
+use crate::experiment::compare::{self as experiment, Checkpoint, Contest};
 use crate::metrics::Columns;
 use crate::scenario::MOST_RUNS;
 use std::path::PathBuf;
@@ -90,7 +90,7 @@ pub struct Args {
 }
 
 /// Everything that is told.
-struct Told<'a> {
+struct Report<'a> {
     variants: &'a [Variant],
     replicates: u64,
     verdict: experiment::Comparison,
@@ -113,7 +113,7 @@ pub fn compare(args: &Args) -> Result<ExitCode, Failure> {
     let metrics = metrics(args, &variants)?;
     let replicates = args.replicates.unwrap_or(u64::from(scenarios[0].replicates));
     let contest = Contest { scenarios: &scenarios, metrics: &metrics, replicates, threads: conducting::threads(args.threads) };
-    let opened = args.out.as_ref().map(|folder| Kept::open(folder, &contest, args.resume)).transpose()?;
+    let opened = args.out.as_ref().map(|folder| Checkpoint::open(folder, &contest, args.resume)).transpose()?;
     let (mut kept, before) = opened.map_or((None, Vec::new()), |(kept, before)| (Some(kept), before));
     conducting::begin();
     let mut n = before.len() as u64;
@@ -125,16 +125,16 @@ pub fn compare(args: &Args) -> Result<ExitCode, Failure> {
     });
     bar.finish_and_clear();
     let verdict = verdict?.ok_or_else(|| interrupted(args, n, replicates))?;
-    let told = Told { variants: &variants, replicates, verdict };
-    talk::print(&if args.json { json::of(&told) } else { words::of(&told) })?;
+    let report = Report { variants: &variants, replicates, verdict };
+    talk::print(&if args.json { json::of(&report) } else { words::of(&report) })?;
     if let Some(folder) = &args.out {
-        export::write(&told, folder, &command(args, &told))?;
+        export::write(&report, folder, &command(args, &report))?;
     }
     if let Some(kept) = kept {
         kept.remove()?;
     }
     args.out.iter().for_each(|folder| talk::say(&format!("results: {}", folder.display())));
-    Ok(ExitCode::from(if told.verdict.failed.iter().any(|n| *n > 0) { 3 } else { 0 }))
+    Ok(ExitCode::from(if report.verdict.failed.iter().any(|n| *n > 0) { 3 } else { 0 }))
 }
 
 /// An interruption, and what is left.
@@ -164,9 +164,9 @@ fn metrics(args: &Args, variants: &[Variant]) -> Result<Vec<String>, Failure> {
 }
 
 /// The line that gives the same results, by bare file names.
-fn command(args: &Args, told: &Told) -> String {
+fn command(args: &Args, report: &Report) -> String {
     let names = args.files.scenarios.iter().map(|path| path.file_name().unwrap_or_default().to_string_lossy());
     let line = Line::of("compare").words(names).option("--with", &args.files.with).sets(&args.sets);
-    let line = line.list("--metrics", &args.metrics).option("--seed", [told.variants[0].scenario.seed]);
-    line.option("--replicates", [told.replicates]).0
+    let line = line.list("--metrics", &args.metrics).option("--seed", [report.variants[0].scenario.seed]);
+    line.option("--replicates", [report.replicates]).0
 }

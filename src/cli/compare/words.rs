@@ -1,6 +1,6 @@
 //! A comparison in plain words.
 
-use super::Told;
+use super::Report;
 use super::variant::Variant;
 use crate::cli::figures::{aligned, count, factor, full, p_value, value};
 use crate::cli::telling::wrapped;
@@ -12,11 +12,11 @@ use crate::story::words;
 const TOLD: usize = 6;
 
 /// The whole.
-pub fn of(told: &Told) -> String {
-    let first = &told.variants[0].scenario;
-    let (n, days) = (told.replicates, words::length(first.clock, first.horizon));
+pub fn of(report: &Report) -> String {
+    let first = &report.variants[0].scenario;
+    let (n, days) = (report.replicates, words::length(first.clock, first.horizon));
     let mut text = String::new();
-    for (letter, variant) in ('A'..).zip(told.variants) {
+    for (letter, variant) in ('A'..).zip(report.variants) {
         text += &format!("{letter}  {}: {}\n", variant.label, variant.run(n));
     }
     text += &format!(
@@ -24,14 +24,14 @@ pub fn of(told: &Told) -> String {
         count(n as usize, "run", "runs"),
         first.seed
     );
-    for (variant, failed) in told.variants.iter().zip(&told.verdict.failed).filter(|(_, failed)| **failed > 0) {
+    for (variant, failed) in report.variants.iter().zip(&report.verdict.failed).filter(|(_, failed)| **failed > 0) {
         text += &format!("{failed} runs of {} failed and are not counted.\n", variant.label);
     }
-    for pair in &told.verdict.pairs {
-        text += &of_pair(told, pair);
+    for pair in &report.verdict.pairs {
+        text += &of_pair(report, pair);
     }
-    if told.variants.len() > 2 {
-        text += &bests(told);
+    if report.variants.len() > 2 {
+        text += &bests(report);
     }
     text
 }
@@ -40,12 +40,12 @@ fn letter(which: usize) -> char {
     ('A'..).nth(which).unwrap_or('?')
 }
 
-fn of_pair(told: &Told, pair: &Pair) -> String {
+fn of_pair(report: &Report, pair: &Pair) -> String {
     let [a, b] = pair.of.map(letter);
     let differs = |contrast: &&Contrast| contrast.paired.is_some_and(|paired| paired.p.is_none_or(|p| p < 1.0));
-    let rows: Vec<[String; 8]> = pair.contrasts.iter().filter(differs).map(|contrast| row(told, pair, contrast)).collect();
+    let rows: Vec<[String; 8]> = pair.contrasts.iter().filter(differs).map(|contrast| row(report, pair, contrast)).collect();
     let same = pair.contrasts.iter().filter(|contrast| contrast.paired.is_some()).count() - rows.len();
-    let [one, other] = pair.of.map(|which| told.variants[which].label.as_str());
+    let [one, other] = pair.of.map(|which| report.variants[which].label.as_str());
     let mut text = format!("\n{b} - {a}: what changes from {one} to {other}\n\n");
     let head = ["metric", &a.to_string(), &b.to_string(), "difference", "runs", "dice", "p", "best"].map(str::to_owned);
     if !rows.is_empty() {
@@ -56,32 +56,32 @@ fn of_pair(told: &Told, pair: &Pair) -> String {
         1 => text += "One metric is the same in every run.\n",
         n => text += &format!("{} are the same in every run.\n", crate::text::capital(&words::counted(n as u32, "metric"))),
     }
-    if let Some(ids) = ids(told, pair, |contrast| contrast.paired.is_none()) {
+    if let Some(ids) = ids(report, pair, |contrast| contrast.paired.is_none()) {
         text += &wrapped(&format!("No run has a value of {ids} under both."), "");
     }
-    if let Some(warning) = warning(told, pair) {
+    if let Some(warning) = warning(report, pair) {
         text += &wrapped(&format!("warning: {warning}"), "");
     }
-    text + &fates(told, pair)
+    text + &fates(report, pair)
 }
 
 /// Which metrics are compared over some runs only; `None` where every run has a value under both.
-pub fn warning(told: &Told, pair: &Pair) -> Option<String> {
-    let failed: u64 = pair.of.iter().map(|&which| told.verdict.failed[which]).sum();
-    let ids = ids(told, pair, |contrast| contrast.paired.is_some_and(|paired| paired.n as u64 + failed < told.replicates))?;
+pub fn warning(report: &Report, pair: &Pair) -> Option<String> {
+    let failed: u64 = pair.of.iter().map(|&which| report.verdict.failed[which]).sum();
+    let ids = ids(report, pair, |contrast| contrast.paired.is_some_and(|paired| paired.n as u64 + failed < report.replicates))?;
     let mind = "what is said of them describes only those that have, which need not be like the others";
     Some(format!("not every run has a value of {ids} under both: {mind}"))
 }
 
 /// The metrics of which something is so; `None` if it is of none.
-fn ids(told: &Told, pair: &Pair, so: impl Fn(&Contrast) -> bool) -> Option<String> {
-    let id = |contrast: &Contrast| told.verdict.standings[contrast.metric].metric.id.clone();
+fn ids(report: &Report, pair: &Pair, so: impl Fn(&Contrast) -> bool) -> Option<String> {
+    let id = |contrast: &Contrast| report.verdict.standings[contrast.metric].metric.id.clone();
     let ids: Vec<String> = pair.contrasts.iter().filter(|contrast| so(contrast)).map(id).collect();
     (!ids.is_empty()).then(|| ids.join(", "))
 }
 
-fn row(told: &Told, pair: &Pair, contrast: &Contrast) -> [String; 8] {
-    let standing = &told.verdict.standings[contrast.metric];
+fn row(report: &Report, pair: &Pair, contrast: &Contrast) -> [String; 8] {
+    let standing = &report.verdict.standings[contrast.metric];
     let metric = &standing.metric;
     let Some(paired) = contrast.paired else { return [const { String::new() }; 8] };
     let [a, b] = [paired.a, paired.b].map(|mean| full(metric.unit, mean));
@@ -107,16 +107,16 @@ pub fn difference(metric: &Column, contrast: &Contrast) -> String {
 }
 
 /// In what share of runs each is best, where there are more than two.
-fn bests(told: &Told) -> String {
-    let head = ["metric".to_owned(), (0..told.variants.len()).map(|which| format!("{:<6}", letter(which))).collect()];
-    let rows = told.verdict.standings.iter().filter(|standing| !standing.best.is_empty()).map(|standing| {
+fn bests(report: &Report) -> String {
+    let head = ["metric".to_owned(), (0..report.variants.len()).map(|which| format!("{:<6}", letter(which))).collect()];
+    let rows = report.verdict.standings.iter().filter(|standing| !standing.best.is_empty()).map(|standing| {
         let shares = standing.best.iter().map(|share| format!("{:.0} %", 100.0 * share));
         [standing.metric.id.clone(), shares.map(|share| format!("{share:<6}")).collect()]
     });
     format!("\nShare of runs in which each is best\n\n{}", aligned(std::iter::once(head).chain(rows)))
 }
 
-fn fates(told: &Told, pair: &Pair) -> String {
+fn fates(report: &Report, pair: &Pair) -> String {
     let changes = &pair.changes;
     let [a, b] = pair.of.map(letter);
     let [one, other] = changes.submitted;
@@ -126,7 +126,7 @@ fn fates(told: &Told, pair: &Pair) -> String {
     );
     let kinds = changes.kinds();
     for change in kinds.iter().take(TOLD) {
-        text += &told_change(change, pair.of.map(|which| &told.variants[which]), [a, b]);
+        text += &told_change(change, pair.of.map(|which| &report.variants[which]), [a, b]);
     }
     let rest: u64 = kinds.iter().skip(TOLD).map(|change| change.n).sum();
     if rest > 0 {

@@ -1,9 +1,9 @@
 //! The tables of a search, and its picture.
 
 use super::inputs::{ends, let_in};
-use super::{Told, picture};
+use super::{Report, picture};
 use crate::cli::results;
-use crate::discovery::{Found, Limit};
+use crate::discovery::{FinalBox, Limit};
 use crate::folder::{OF_BOXES, OF_PEELING, cell, column_names, csv_table};
 use crate::scenario::Scale;
 use crate::tables::Levels;
@@ -15,12 +15,12 @@ pub const BOXES: &str = "boxes.csv";
 pub const PEELING: &str = "peeling.csv";
 
 /// Writes tables and picture; those of an earlier search go.
-pub fn write(told: &Told, folder: &Path) {
-    let limits = told.found.boxes.iter().enumerate().flat_map(|(at, found)| limits(told, at, found));
+pub fn write(report: &Report, folder: &Path) {
+    let limits = report.found.boxes.iter().enumerate().flat_map(|(at, found)| limits(report, at, found));
     let boxes = csv_table(std::iter::once(column_names(OF_BOXES).collect()).chain(limits));
-    let mut files = vec![(BOXES.to_owned(), boxes), (PEELING.to_owned(), peeling(told))];
-    if cfg!(feature = "plots") && !told.found.boxes.is_empty() {
-        files.extend(results::picture("plots/boxes", picture::of(told).draw()));
+    let mut files = vec![(BOXES.to_owned(), boxes), (PEELING.to_owned(), peeling(report))];
+    if cfg!(feature = "plots") && !report.found.boxes.is_empty() {
+        files.extend(results::picture("plots/boxes", picture::of(report).draw()));
     }
     // Without a new picture an old one would show other boxes.
     if files.len() == 2 {
@@ -30,18 +30,18 @@ pub fn write(told: &Told, folder: &Path) {
 }
 
 /// A row for each limit of a box.
-fn limits(told: &Told, at: usize, found: &Found) -> Vec<Vec<String>> {
+fn limits(report: &Report, at: usize, found: &FinalBox) -> Vec<Vec<String>> {
     let held = found.held.as_ref();
-    let interval = held.and_then(|held| held.interval(&told.searched.cases, 0.95));
+    let interval = held.and_then(|held| held.interval(&report.searched.cases, 0.95));
     let row = |restriction: &crate::discovery::Restriction| {
-        let axis = &told.tables.axes[told.searched.axes[restriction.input]];
+        let axis = &report.tables.axes[report.searched.axes[restriction.input]];
         let limit = &found.bounds.0[restriction.input];
         let unit = match &axis.levels {
             Levels::Numbers(scale, _) => *scale,
             Levels::Words(..) => Scale::Plain,
         };
         let values = if matches!(limit, Limit::Among(_)) { let_in(axis, limit).join(" | ") } else { String::new() };
-        let mut row = vec![(at + 1).to_string(), told.condition.shown.clone(), axis.path.clone(), unit.word().to_owned()];
+        let mut row = vec![(at + 1).to_string(), report.condition.shown.clone(), axis.path.clone(), unit.word().to_owned()];
         row.extend(ends(limit).map(cell));
         row.extend([values, cell(Some(restriction.p)), cell(Some(restriction.density_without))]);
         let step = &found.step;
@@ -50,22 +50,22 @@ fn limits(told: &Told, at: usize, found: &Found) -> Vec<Vec<String>> {
         row.push(held.map(|held| held.inside.runs.to_string()).unwrap_or_default());
         row.push(cell(held.and_then(|held| held.inside.density())));
         row.extend([interval.map(|interval| interval.low), interval.map(|interval| interval.high)].map(cell));
-        row.push(cell(held.and_then(crate::discovery::Held::coverage)));
+        row.push(cell(held.and_then(crate::discovery::Holdout::coverage)));
         row
     };
     found.restrictions.iter().map(row).collect()
 }
 
 /// A row per box on the way to each that was found, and to one that was no better than chance.
-fn peeling(told: &Told) -> Vec<u8> {
+fn peeling(report: &Report) -> Vec<u8> {
     let mut rows = vec![column_names(OF_PEELING).collect()];
-    let found = told.found.boxes.iter().map(|found| (&found.steps, Some(found)));
-    let last = told.found.last.iter().map(|ending| (&ending.steps, None));
+    let found = report.found.boxes.iter().map(|found| (&found.steps, Some(found)));
+    let last = report.found.last.iter().map(|ending| (&ending.steps, None));
     for (at, (steps, found)) in found.chain(last).enumerate() {
         for (number, step) in steps.iter().enumerate() {
             let taken = found.is_some_and(|found| found.chosen == number);
             let held = found.and_then(|found| found.held.as_ref());
-            let share = |held: &crate::discovery::Held| {
+            let share = |held: &crate::discovery::Holdout| {
                 (held.all.hits > 0).then(|| held.steps[number].hits as f64 / held.all.hits as f64)
             };
             let mut row = vec![(at + 1).to_string(), number.to_string()];

@@ -10,7 +10,7 @@ const FEW: usize = 12;
 const SHORT: f64 = 60.0;
 
 /// What is searched, and how it hangs together with the tables.
-pub struct Searched {
+pub struct SearchSpace {
     /// The points.
     pub cases: Cases,
     /// Number of the axis of each input.
@@ -20,7 +20,7 @@ pub struct Searched {
 }
 
 /// Counts the cases of each point; points without a value are left out. `values` has one per row.
-pub fn searched(tables: &Tables, axes: &[usize], condition: &Condition, values: &[Option<f64>]) -> Searched {
+pub fn searched(tables: &Tables, axes: &[usize], condition: &Condition, values: &[Option<f64>]) -> SearchSpace {
     let n = tables.points.len();
     let (mut runs, mut hits) = (vec![0; n], vec![0; n]);
     for (point, value) in tables.points_of_rows().zip(values) {
@@ -44,7 +44,7 @@ pub fn searched(tables: &Tables, axes: &[usize], condition: &Condition, values: 
         hits: points.iter().map(|&point| hits[point]).collect(),
         crossing: tables.crossing(&points, points.iter().map(|&point| runs[point]).min().unwrap_or(0) as usize),
     };
-    Searched { cases, axes: axes.to_vec(), absent: values.iter().filter(|value| value.is_none()).count() }
+    SearchSpace { cases, axes: axes.to_vec(), absent: values.iter().filter(|value| value.is_none()).count() }
 }
 
 /// Whether limits of an axis name its values: few of them, or whole numbers in a short range.

@@ -1,33 +1,33 @@
 //! What was found, as one object.
 
-use super::Told;
+use super::Report;
 use super::inputs::{bounds, ends, let_in};
 use super::words::short;
 use crate::cli::words::with;
-use crate::discovery::{Found, Limit, Node, Restriction};
+use crate::discovery::{FinalBox, Limit, Node, Restriction};
 use serde_json::{Value, json};
 
 /// The object, with a line end.
-pub fn of(told: &Told) -> String {
-    let p = told.found.last.as_ref().map(|ending| ending.p).or_else(|| told.found.boxes.last().map(|found| found.p));
-    let boxes: Vec<Value> = told.found.boxes.iter().map(|found| one(told, found)).collect();
+pub fn of(report: &Report) -> String {
+    let p = report.found.last.as_ref().map(|ending| ending.p).or_else(|| report.found.boxes.last().map(|found| found.p));
+    let boxes: Vec<Value> = report.found.boxes.iter().map(|found| one(report, found)).collect();
     let object = json!({
-        "name": told.tables.about.name,
-        "where": told.condition.shown,
-        "runs": told.all.runs,
-        "cases": told.all.hits,
-        "points": told.all.points,
-        "points_held_back": told.n_back,
+        "name": report.tables.about.name,
+        "where": report.condition.shown,
+        "runs": report.all.runs,
+        "cases": report.all.hits,
+        "points": report.all.points,
+        "points_held_back": report.n_back,
         "p": p,
         "boxes": boxes,
-        "tree": node(told, told.tree),
+        "tree": node(report, report.tree),
     });
     format!("{object}\n")
 }
 
-fn one(told: &Told, found: &Found) -> Value {
+fn one(report: &Report, found: &FinalBox) -> Value {
     let held = found.held.as_ref().map(|held| {
-        let interval = held.interval(&told.searched.cases, 0.95);
+        let interval = held.interval(&report.searched.cases, 0.95);
         json!({
             "points": held.inside.points,
             "runs": held.inside.runs,
@@ -38,9 +38,9 @@ fn one(told: &Told, found: &Found) -> Value {
             "coverage": held.coverage(),
         })
     });
-    let limits: Vec<Value> = found.restrictions.iter().map(|limit| restriction(told, found, limit)).collect();
+    let limits: Vec<Value> = found.restrictions.iter().map(|limit| restriction(report, found, limit)).collect();
     json!({
-        "words": bounds(told.tables, &told.searched.axes, &found.bounds, short),
+        "words": bounds(report.tables, &report.searched.axes, &found.bounds, short),
         "coverage": found.step.coverage,
         "density": found.step.density,
         "mass": found.step.mass,
@@ -52,23 +52,23 @@ fn one(told: &Told, found: &Found) -> Value {
     })
 }
 
-fn restriction(told: &Told, found: &Found, restriction: &Restriction) -> Value {
+fn restriction(report: &Report, found: &FinalBox, restriction: &Restriction) -> Value {
     let more = json!({ "p": restriction.p, "density_without": restriction.density_without });
-    with(limit(told, restriction.input, &found.bounds.0[restriction.input]), more)
+    with(limit(report, restriction.input, &found.bounds.0[restriction.input]), more)
 }
 
 /// Path and ends of a limit; the values that it lets in where it goes by values.
-fn limit(told: &Told, input: usize, limit: &Limit) -> Value {
-    let axis = &told.tables.axes[told.searched.axes[input]];
+fn limit(report: &Report, input: usize, limit: &Limit) -> Value {
+    let axis = &report.tables.axes[report.searched.axes[input]];
     let [low, high] = ends(limit);
     let values = matches!(limit, Limit::Among(_)).then(|| let_in(axis, limit));
     json!({ "path": axis.path, "low": low, "high": high, "values": values })
 }
 
-fn node(told: &Told, node_here: &Node) -> Value {
+fn node(report: &Report, node_here: &Node) -> Value {
     let tally = json!({ "runs": node_here.tally.runs, "cases": node_here.tally.hits });
     let Some(parting) = &node_here.parting else { return tally };
-    let way = |(part, way): (&Limit, &Node)| with(limit(told, parting.input, part), json!({ "node": node(told, way) }));
+    let way = |(part, way): (&Limit, &Node)| with(limit(report, parting.input, part), json!({ "node": node(report, way) }));
     let ways: Vec<Value> = parting.limits.iter().zip(&parting.ways).map(way).collect();
     with(tally, json!({ "p": parting.p, "ways": ways }))
 }

@@ -13,11 +13,11 @@ use super::figures::{full, plain};
 use super::line::Line;
 use super::results::{self, axes, usual_folder};
 use super::{Failure, usual};
-use crate::discovery::{Discovery, Growth, Node, Patience, Search, Tally, Wanted, discover, tree};
+use crate::discovery::{Criterion, Discovery, Growth, Node, Patience, Search, Tally, discover, tree};
 use crate::metrics::Unit;
 use crate::scenario::{Scale, quantity};
 use crate::tables::Tables;
-use inputs::Searched;
+use inputs::SearchSpace;
 use std::path::PathBuf;
 
 const EXAMPLES: &str = "\
@@ -95,10 +95,10 @@ fn share(text: &str) -> Result<f64, String> {
 }
 
 /// Everything that is told.
-struct Told<'t> {
+struct Report<'t> {
     tables: &'t Tables,
     condition: &'t Condition,
-    searched: &'t Searched,
+    searched: &'t SearchSpace,
     found: &'t Discovery,
     tree: &'t Node,
     /// Everything that was searched or held back.
@@ -126,7 +126,7 @@ pub fn found(args: &Args) -> Result<String, Failure> {
     let patience = Patience { alpha: alpha(args.alpha)?, least: args.min_mass };
     let search = Search {
         patience,
-        wanted: args.density.map_or(Wanted::Balance, Wanted::Density),
+        wanted: args.density.map_or(Criterion::Balance, Criterion::Density),
         most: args.boxes,
         held_back: args.hold_out,
         level: LEVEL,
@@ -134,7 +134,7 @@ pub fn found(args: &Args) -> Result<String, Failure> {
     };
     let found = discover(&searched.cases, search);
     let tree = tree(&searched.cases, Growth { depth: 3, least: args.min_mass, level: LEVEL, seed: args.seed });
-    let told = Told {
+    let report = Report {
         tables: &tables,
         condition: &condition,
         searched: &searched,
@@ -145,8 +145,8 @@ pub fn found(args: &Args) -> Result<String, Failure> {
         command: command(args, &usual_folder(&tables.about.name)),
         again: command(args, &args.folder.to_string_lossy()),
     };
-    export::write(&told, &args.folder);
-    Ok(if args.json { json::of(&told) } else { words::of(&told) })
+    export::write(&report, &args.folder);
+    Ok(if args.json { json::of(&report) } else { words::of(&report) })
 }
 
 /// What one step takes off, if it is a little.

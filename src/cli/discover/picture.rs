@@ -1,32 +1,32 @@
 //! What the picture of boxes is drawn from.
 
-use super::{Told, inputs};
-use crate::discovery::{Found, Limit, Values};
-use crate::export::{Drawn, Peeled, Picture, Region, Side, Spot};
+use super::{Report, inputs};
+use crate::discovery::{FinalBox, Limit, Values};
+use crate::export::{Chart, Peel, Picture, Region, Side, Spot};
 use crate::tables::{Axis, Levels, scale};
 use crate::text::capital;
 
 /// The whole picture.
-pub fn of<'t>(told: &'t Told) -> Picture<'t> {
+pub fn of<'t>(report: &'t Report) -> Picture<'t> {
     Picture {
-        title: title(told),
+        title: title(report),
         question: String::new(),
         note: format!(
             "{}: {} runs at {} points, {} of them held back. Limits with p above 5 % are dropped.",
-            told.tables.about.name, told.all.runs, told.all.points, told.n_back
+            report.tables.about.name, report.all.runs, report.all.points, report.n_back
         ),
-        command: &told.command,
-        drawn: Drawn::Boxes(told.found.boxes.iter().enumerate().map(|(at, found)| region(told, at, found)).collect()),
+        command: &report.command,
+        drawn: Chart::Boxes(report.found.boxes.iter().enumerate().map(|(at, found)| region(report, at, found)).collect()),
     }
 }
 
 /// How much more often it happens in the first box.
-fn title(told: &Told) -> String {
-    let id = &told.tables.metrics[told.condition.metric].id;
-    let condition = capital(&told.condition.shown.replacen(id.as_str(), &crate::metrics::name(id), 1));
+fn title(report: &Report) -> String {
+    let id = &report.tables.metrics[report.condition.metric].id;
+    let condition = capital(&report.condition.shown.replacen(id.as_str(), &crate::metrics::name(id), 1));
     let percent = |density: Option<f64>| density.map_or_else(|| "none".to_owned(), |density| format!("{:.0} %", 100.0 * density));
-    let everywhere = percent(told.all.density());
-    match told.found.boxes.first() {
+    let everywhere = percent(report.all.density());
+    match report.found.boxes.first() {
         Some(found) => {
             // Points that the search has not seen flatter nobody.
             let held = found.held.as_ref().and_then(|held| held.inside.density());
@@ -40,22 +40,22 @@ fn name(axis: &Axis) -> &str {
     &axis.name
 }
 
-fn region(told: &Told, at: usize, found: &Found) -> Region {
+fn region(report: &Report, at: usize, found: &FinalBox) -> Region {
     let way = found.steps.iter().enumerate().map(|(number, step)| {
         let held = found.held.as_ref().and_then(|held| {
             let inside = held.steps[number];
             Some((inside.hits as f64 / held.all.hits.max(1) as f64, inside.density()?))
         });
-        Peeled { coverage: step.coverage, density: step.density, held }
+        Peel { coverage: step.coverage, density: step.density, held }
     });
     let held = found.held.as_ref().and_then(|held| Some((held.coverage()?, held.inside.density()?)));
-    let end = Peeled { coverage: found.step.coverage, density: found.step.density, held };
+    let end = Peel { coverage: found.step.coverage, density: found.step.density, held };
     let percent = |share: f64| format!("{:.0} %", 100.0 * share);
     let back = |of: fn((f64, f64)) -> f64| {
         held.map_or_else(String::new, |held| format!(" ({} on points that the search did not see)", percent(of(held))))
     };
     Region {
-        words: format!("Box {}: {}", at + 1, inputs::bounds(told.tables, &told.searched.axes, &found.bounds, name)),
+        words: format!("Box {}: {}", at + 1, inputs::bounds(report.tables, &report.searched.axes, &found.bounds, name)),
         note: format!(
             "Density: {} of the runs inside are cases{}. Coverage: {} of all cases are inside{}, with {} of all runs.",
             percent(end.density),
@@ -67,28 +67,28 @@ fn region(told: &Told, at: usize, found: &Found) -> Region {
         way: way.collect(),
         chosen: found.chosen,
         end,
-        plane: plane(told, at),
+        plane: plane(report, at),
     }
 }
 
 /// The plane of the two inputs whose limits matter most; where only one has a limit, the next input stands beside it.
-fn plane(told: &Told, at: usize) -> Option<([Side; 2], Vec<Spot>)> {
-    let (before, found) = (&told.found.boxes[..at], &told.found.boxes[at]);
+fn plane(report: &Report, at: usize) -> Option<([Side; 2], Vec<Spot>)> {
+    let (before, found) = (&report.found.boxes[..at], &report.found.boxes[at]);
     let mut ranked = found.restrictions.clone();
     ranked.sort_by(|a, b| a.p.total_cmp(&b.p).then(a.input.cmp(&b.input)));
     let limited = ranked.iter().map(|limit| limit.input);
-    let others = (0..told.searched.axes.len()).filter(|input| ranked.iter().all(|limit| limit.input != *input));
+    let others = (0..report.searched.axes.len()).filter(|input| ranked.iter().all(|limit| limit.input != *input));
     let shown: Vec<usize> = limited.chain(others).take(2).collect();
     let &[a, b] = shown.as_slice() else { return None };
-    let cases = &told.searched.cases;
+    let cases = &report.searched.cases;
     let side = |input: usize| {
-        let axis = &told.tables.axes[told.searched.axes[input]];
+        let axis = &report.tables.axes[report.searched.axes[input]];
         let order = class_order(axis, &found.bounds.0[input]);
         (side(axis, &found.bounds.0[input], &order), order)
     };
     let [(one, one_order), (other, other_order)] = [a, b].map(side);
     let place = |input: usize, order: &[usize], point: usize| {
-        let axis = &told.tables.axes[told.searched.axes[input]];
+        let axis = &report.tables.axes[report.searched.axes[input]];
         match &cases.inputs[input].values {
             Values::Numbers(numbers) => scale(axis).0 * numbers[point],
             Values::Classes { of, .. } => order.iter().position(|class| *class == of[point]).unwrap_or(0) as f64,

@@ -1,24 +1,24 @@
 //! What was found, in plain words: the finding first.
 
-use super::{Told, inputs};
+use super::{Report, inputs};
 use crate::cli::figures::{aligned, plain};
-use crate::discovery::{Found, Node, SEARCHES};
+use crate::discovery::{FinalBox, Node, SEARCHES};
 use crate::tables::Axis;
 
 /// The whole.
-pub fn of(told: &Told) -> String {
-    let mut text = finding(told) + "\n\n" + &basis(told) + "\n";
-    for (at, found) in told.found.boxes.iter().enumerate() {
-        text += &one(told, at, found);
+pub fn of(report: &Report) -> String {
+    let mut text = finding(report) + "\n\n" + &basis(report) + "\n";
+    for (at, found) in report.found.boxes.iter().enumerate() {
+        text += &one(report, at, found);
     }
-    text += &ending(told);
-    text += &format!("\nTree, share of runs with {}\n", told.condition.shown);
-    if told.tree.parting.is_none() {
+    text += &ending(report);
+    text += &format!("\nTree, share of runs with {}\n", report.condition.shown);
+    if report.tree.parting.is_none() {
         text += "  no parting of the points is better than chance\n";
     } else {
-        branches(told, told.tree, "  ", &mut text);
+        branches(report, report.tree, "  ", &mut text);
     }
-    text + &format!("\nAgain: {}\n", told.again)
+    text + &format!("\nAgain: {}\n", report.again)
 }
 
 /// In the terminal an axis goes by the name that options take.
@@ -27,48 +27,48 @@ pub fn short(axis: &Axis) -> &str {
 }
 
 /// The finding in one sentence.
-fn finding(told: &Told) -> String {
-    let condition = &told.condition.shown;
-    let everywhere = percent(told.all.density());
-    let Some(found) = told.found.boxes.first() else {
+fn finding(report: &Report) -> String {
+    let condition = &report.condition.shown;
+    let everywhere = percent(report.all.density());
+    let Some(found) = report.found.boxes.first() else {
         return format!(
             "{condition} in {everywhere} of {} runs, and no box: nothing here tells where, better than chance does.",
-            told.all.runs
+            report.all.runs
         );
     };
-    let words = inputs::bounds(told.tables, &told.searched.axes, &found.bounds, short);
+    let words = inputs::bounds(report.tables, &report.searched.axes, &found.bounds, short);
     let held =
         found.held.as_ref().map_or_else(String::new, |held| format!(" ({} of those held back)", percent(held.inside.density())));
     format!(
         "{condition} in {} of runs with {words}{held}, against {everywhere} of all {} runs; {} of such runs are there.",
         percent(Some(found.step.density)),
-        told.all.runs,
+        report.all.runs,
         percent(Some(found.step.coverage)),
     )
 }
 
-fn basis(told: &Told) -> String {
-    let cases = &told.searched.cases;
-    let names: Vec<&str> = told.searched.axes.iter().map(|&axis| told.tables.axes[axis].short.as_str()).collect();
-    let mut text = format!("{}: {} points over {}", told.tables.about.name, cases.len(), names.join(", "));
-    text += &match told.n_back {
+fn basis(report: &Report) -> String {
+    let cases = &report.searched.cases;
+    let names: Vec<&str> = report.searched.axes.iter().map(|&axis| report.tables.axes[axis].short.as_str()).collect();
+    let mut text = format!("{}: {} points over {}", report.tables.about.name, cases.len(), names.join(", "));
+    text += &match report.n_back {
         0 => ", all of them searched: too few to hold any back, or none asked for.".to_owned(),
         back => format!("; {back} were held back, the others searched."),
     };
-    if told.searched.absent > 0 {
-        text += &format!(" {} runs have no value and are left out.", told.searched.absent);
+    if report.searched.absent > 0 {
+        text += &format!(" {} runs have no value and are left out.", report.searched.absent);
     }
     text
 }
 
-fn one(told: &Told, at: usize, found: &Found) -> String {
-    let (tables, axes) = (told.tables, &told.searched.axes);
+fn one(report: &Report, at: usize, found: &FinalBox) -> String {
+    let (tables, axes) = (report.tables, &report.searched.axes);
     let step = &found.step;
     let mut text = format!("\nBox {}: {}\n", at + 1, inputs::bounds(tables, axes, &found.bounds, short));
     let held = found.held.as_ref();
     let after = if at == 0 { "" } else { ", of what the boxes before leave" };
     let density = held.map_or_else(String::new, |held| {
-        let interval = held.interval(&told.searched.cases, 0.95);
+        let interval = held.interval(&report.searched.cases, 0.95);
         let interval = interval.map(|interval| format!(", {:.0} to {:.0}", 100.0 * interval.low, 100.0 * interval.high));
         format!("held back: {}{}", percent(held.inside.density()), interval.unwrap_or_default())
     });
@@ -88,10 +88,10 @@ fn one(told: &Told, at: usize, found: &Found) -> String {
     text + &aligned(limits)
 }
 
-fn ending(told: &Told) -> String {
-    let Some(ending) = &told.found.last else { return String::new() };
-    let these = if told.found.boxes.len() == 1 { "this" } else { "these" };
-    match told.found.boxes.len() {
+fn ending(report: &Report) -> String {
+    let Some(ending) = &report.found.last else { return String::new() };
+    let these = if report.found.boxes.len() == 1 { "this" } else { "these" };
+    match report.found.boxes.len() {
         0 => format!(
             "\nNo box: the best that peeling finds is no better than what it finds in shuffled results (p = {}).\n\
              More points, other inputs or another condition may tell more.\n",
@@ -104,13 +104,13 @@ fn ending(told: &Told) -> String {
     }
 }
 
-fn branches(told: &Told, node: &Node, indent: &str, text: &mut String) {
+fn branches(report: &Report, node: &Node, indent: &str, text: &mut String) {
     let Some(parting) = &node.parting else { return };
-    let axis = &told.tables.axes[told.searched.axes[parting.input]];
+    let axis = &report.tables.axes[report.searched.axes[parting.input]];
     for (limit, way) in parting.limits.iter().zip(&parting.ways) {
         let words = inputs::limit(axis, limit, short);
         *text += &format!("{indent}{words}: {} of {} runs\n", percent(way.tally.density()), way.tally.runs);
-        branches(told, way, &format!("{indent}    "), text);
+        branches(report, way, &format!("{indent}    "), text);
     }
 }
 

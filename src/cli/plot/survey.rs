@@ -4,7 +4,7 @@ use super::Side;
 use crate::cli::Failure;
 use crate::cli::figures::{behind, once};
 use crate::export::Head;
-use crate::export::survey::{Front, Lever, SAMPLED, Seen, Survey, Trend, shown_settings};
+use crate::export::survey::{Front, Lever, Response, SAMPLED, Survey, Trend, shown_settings};
 use crate::tables::{Column, Levels, Question, Settings, Standing, Tables, answer, course, scale, standings};
 
 /// Settings whose runs are kept for lines of their own.
@@ -22,7 +22,8 @@ pub fn of(
 ) -> Result<Survey, Failure> {
     let all = once(metrics.iter().copied().chain(pair.into_iter().flatten().map(|(metric, _)| metric)));
     let values = tables.values(&all)?;
-    let mut seen: Vec<Seen> = all.iter().zip(&values).map(|(metric, values)| seen(tables, settings, *metric, values)).collect();
+    let mut seen: Vec<Response> =
+        all.iter().zip(&values).map(|(metric, values)| seen(tables, settings, *metric, values)).collect();
     let courses = tables.over_time(settings, &all)?.unwrap_or_default();
     seen.iter_mut().zip(courses).for_each(|(seen, courses)| seen.courses = courses);
     let front = pair.filter(|_| settings.len() <= SAMPLED).map(|pair| {
@@ -56,11 +57,11 @@ fn lever(tables: &Tables, settings: &Settings, place: usize, axis: usize) -> Lev
     Lever::of(&tables.axes[axis].name, &settings.values(place))
 }
 
-fn seen(tables: &Tables, settings: &Settings, metric: usize, values: &[Option<f64>]) -> Seen {
+fn seen(tables: &Tables, settings: &Settings, metric: usize, values: &[Option<f64>]) -> Response {
     let sampled = settings.len() > SAMPLED;
     let sights = answer(tables, settings, metric, values, Question { baseline: 0, zone: 0.0 }).sights;
     let kept = if settings.len() > KEPT { 0 } else { settings.len() };
-    Seen {
+    Response {
         measure: tables.metrics[metric].clone(),
         sights,
         runs: (0..kept).map(|setting| settings.units(&Column(tables, values), setting)).collect(),

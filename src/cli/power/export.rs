@@ -5,7 +5,7 @@ use super::stages::AtRest;
 use super::words;
 use crate::cli::figures::header;
 use crate::cli::{Failure, results, talk};
-use crate::export::{Dot, Drawn, Picture};
+use crate::export::{Chart, Dot, Picture};
 use crate::folder::{refuse_old, refuse_results, stems, write_new};
 use std::path::Path;
 
@@ -88,7 +88,7 @@ fn dots(sheet: &Sheet) -> Vec<Dot<'_>> {
 fn portrait<'s>(sheet: &'s Sheet, subject: &str, command: &'s str) -> Picture<'s> {
     let dots = dots(sheet);
     let (title, question, note) = (title(&dots), format!("{subject}: {}", sheet.rule()), words::method(sheet));
-    Picture { title, question, note, command, drawn: Drawn::Seats(dots) }
+    Picture { title, question, note, command, drawn: Chart::Seats(dots) }
 }
 
 /// Whose power differs most from its weight, if that is surely so.

@@ -1,7 +1,7 @@
 //! `folkmoot power`: who could turn a decision, read off weights and quota, or off every stage of a scenario.
 
 mod export;
-mod given;
+mod input;
 mod json;
 mod quota;
 pub mod sheet;
@@ -100,14 +100,14 @@ pub fn power(args: &Args) -> Result<ExitCode, Failure> {
 
 fn of_weights(args: &Args) -> Result<ExitCode, Failure> {
     let given = match (&args.weights, &args.file) {
-        (Some(weights), _) => (given::listed(weights, args.names.as_deref())?, BigUint::from(1_u8)),
-        (None, Some(file)) => given::tabled(file)?,
+        (Some(weights), _) => (input::listed(weights, args.names.as_deref())?, BigUint::from(1_u8)),
+        (None, Some(file)) => input::tabled(file)?,
         (None, None) => {
             let hint = "`folkmoot power --weights 5,4,3 --quota 8`, or `folkmoot power partnership.toml`";
             return Err(Failure::wrong("the command line", "neither", "`--weights`, `--file` or a scenario", hint));
         }
     };
-    let sheet = given::sheet(given, args.quota.as_deref(), args.seed.unwrap_or(SEED))?;
+    let sheet = input::sheet(given, args.quota.as_deref(), args.seed.unwrap_or(SEED))?;
     let command = command(args);
     args.out.iter().try_for_each(|path| export::refuse(path, args.force))?;
     let text = if args.json { format!("{}\n", json::of_sheet(&sheet)) } else { words::of_sheet(&sheet, &[]) };

@@ -3,7 +3,7 @@
 use super::words;
 use crate::cli::figures::{apart, behind, factor};
 use crate::experiment::sensitivity::{Answer, Finding};
-use crate::export::{Beside, Drawn, Influence, Picture, Ranking};
+use crate::export::{Beside, Chart, Influence, Picture, Ranking};
 use crate::metrics::name;
 use crate::plan::Way;
 use crate::stats::sensitivity::Measure;
@@ -23,7 +23,7 @@ pub fn of<'a>(answer: &'a Answer, again: &'a str) -> Picture<'a> {
         question: answer.swept.tables.about.question.clone(),
         note: words::rests_on(answer) + &more + &warnings,
         command: again,
-        drawn: Drawn::Influences(drawn.iter().map(|finding| outcome(answer, finding)).collect()),
+        drawn: Chart::Influences(drawn.iter().map(|finding| outcome(answer, finding)).collect()),
     }
 }
 

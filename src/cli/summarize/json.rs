@@ -1,33 +1,33 @@
 //! What the tables say, as one object.
 
-use super::{Told, words};
+use super::{Report, words};
 use crate::cli::finding::warning;
 use crate::cli::words::{numbers, of_pairs, with};
 use crate::tables::Answer;
 use serde_json::{Map, Value, json};
 
 /// The object, with a line end.
-pub fn of(told: &Told) -> String {
-    let (tables, settings) = (told.tables, told.settings);
+pub fn of(report: &Report) -> String {
+    let (tables, settings) = (report.tables, report.settings);
     let axes = |setting: usize| -> Map<String, Value> {
         let pairs = settings.by.iter().zip(&settings.cells[setting]);
         pairs.map(|(&axis, cell)| (tables.axes[axis].path.clone(), json!(cell))).collect()
     };
     let metrics = |setting: usize| -> Map<String, Value> {
         let pair = |answer: &&Answer| (tables.metrics[answer.metric].id.clone(), of_setting(answer, setting));
-        told.answers.iter().map(pair).collect()
+        report.answers.iter().map(pair).collect()
     };
     let all: Vec<Value> =
         (0..settings.len()).map(|setting| json!({ "axes": axes(setting), "metrics": metrics(setting) })).collect();
-    let warning = |answer: &&Answer| words::found(told, answer, warning);
+    let warning = |answer: &&Answer| words::found(report, answer, warning);
     let object = json!({
         "name": tables.about.name,
         "runs": tables.n_rows(),
         "runs_failed": tables.failed,
         "worlds": settings.n_worlds,
-        "baseline": axes(told.question.baseline),
-        "zone": told.question.zone,
-        "warnings": told.answers.iter().filter_map(warning).collect::<Vec<String>>(),
+        "baseline": axes(report.question.baseline),
+        "zone": report.question.zone,
+        "warnings": report.answers.iter().filter_map(warning).collect::<Vec<String>>(),
         "settings": all,
     });
     format!("{object}\n")

@@ -81,7 +81,7 @@ pub struct Args {
 }
 
 /// Everything that is told.
-struct Told<'t> {
+struct Report<'t> {
     tables: &'t Tables,
     settings: &'t Settings,
     question: Question,
@@ -116,8 +116,8 @@ pub fn summed(args: &Args) -> Result<String, Failure> {
     };
     let of = |metric: &usize| answered.iter().find(|answer| answer.metric == *metric);
     let answers = told.iter().filter_map(of).collect();
-    let told = Told { tables: &tables, settings: &settings, question, chosen: chosen.is_some(), answers };
-    let text = if args.json { json::of(&told) } else { words::of(&told) };
+    let report = Report { tables: &tables, settings: &settings, question, chosen: chosen.is_some(), answers };
+    let text = if args.json { json::of(&report) } else { words::of(&report) };
     if writes {
         let files = [
             (SETTINGS, answers::settings(&tables, &settings, &answered)),

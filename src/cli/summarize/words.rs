@@ -1,8 +1,8 @@
 //! What the tables say, in plain words: the answer first, then a table per metric.
 
-use super::Told;
+use super::Report;
 use crate::cli::figures::{aligned, behind, full, listed, mark, p_value, plain, suffix, value};
-use crate::cli::finding::{Found, bracket, can_be_told, lines};
+use crate::cli::finding::{Evidence, bracket, can_be_told, lines};
 use crate::export::survey::shown_settings;
 use crate::metrics::Better;
 use crate::scenario::shown;
@@ -11,14 +11,14 @@ use crate::story::words::list;
 use crate::tables::{Answer, Measure, Over};
 
 /// The whole.
-pub fn of(told: &Told) -> String {
-    let one = |answer: &&Answer| found(told, answer, lines) + &regret(told, answer);
-    let mut text = if told.settings.along.is_empty() { told.answers.iter().map(one).collect() } else { linked(told) };
-    text += &format!("\n{}\n", basis(told));
-    for answer in &told.answers {
-        text += &format!("\n{}\n{}", heading(&told.tables.metrics[answer.metric]), aligned(table(told, answer)));
+pub fn of(report: &Report) -> String {
+    let one = |answer: &&Answer| found(report, answer, lines) + &regret(report, answer);
+    let mut text = if report.settings.along.is_empty() { report.answers.iter().map(one).collect() } else { linked(report) };
+    text += &format!("\n{}\n", basis(report));
+    for answer in &report.answers {
+        text += &format!("\n{}\n{}", heading(&report.tables.metrics[answer.metric]), aligned(table(report, answer)));
     }
-    let more = told.settings.len() - listed(told.settings.len());
+    let more = report.settings.len() - listed(report.settings.len());
     if more > 0 {
         text += &format!("\nand {more} more settings in settings.csv\n");
     }
@@ -26,12 +26,12 @@ pub fn of(told: &Told) -> String {
 }
 
 /// What is said of a metric at all settings.
-pub fn found<T>(told: &Told, answer: &Answer, say: impl Fn(&Found) -> T) -> T {
-    let settings = told.settings;
-    let levers: Vec<&str> = settings.by.iter().map(|&axis| told.tables.axes[axis].short.as_str()).collect();
+pub fn found<T>(report: &Report, answer: &Answer, say: impl Fn(&Evidence) -> T) -> T {
+    let settings = report.settings;
+    let levers: Vec<&str> = settings.by.iter().map(|&axis| report.tables.axes[axis].short.as_str()).collect();
     let cells: Vec<Vec<String>> = settings.cells.iter().map(|cells| cells.iter().map(|cell| shown(cell)).collect()).collect();
-    say(&Found {
-        measure: &told.tables.metrics[answer.metric],
+    say(&Evidence {
+        measure: &report.tables.metrics[answer.metric],
         sights: &answer.sights,
         runs: &answer.runs,
         levers: &levers,
@@ -40,9 +40,10 @@ pub fn found<T>(told: &Told, answer: &Answer, say: impl Fn(&Found) -> T) -> T {
 }
 
 /// Why nothing can be said of levers with which others differ.
-fn linked(told: &Told) -> String {
-    let names = |axes: &[usize]| axes.iter().map(|&axis| told.tables.axes[axis].short.as_str()).collect::<Vec<&str>>().join(", ");
-    let (by, along) = (names(&told.settings.by), names(&told.settings.along));
+fn linked(report: &Report) -> String {
+    let names =
+        |axes: &[usize]| axes.iter().map(|&axis| report.tables.axes[axis].short.as_str()).collect::<Vec<&str>>().join(", ");
+    let (by, along) = (names(&report.settings.by), names(&report.settings.along));
     format!(
         "Settings of {by} also differ in {along}: this design cannot tell which of them does what. `--by {},{}` tells them together.\n",
         by.replace(", ", ","),
@@ -51,19 +52,19 @@ fn linked(told: &Told) -> String {
 }
 
 /// Which setting is the safest choice, where that is not the one with the best mean.
-fn regret(told: &Told, answer: &Answer) -> String {
+fn regret(report: &Report, answer: &Answer) -> String {
     let Some((safest, regret)) = answer.least_regret().filter(|(safest, _)| answer.best().is_some_and(|best| best != *safest))
     else {
         return String::new();
     };
-    let unit = told.tables.metrics[answer.metric].unit;
-    let settings = told.settings.shown(told.tables, safest);
+    let unit = report.tables.metrics[answer.metric].unit;
+    let settings = report.settings.shown(report.tables, safest);
     format!("  Least regret: {settings}, never more than {} behind the best of a world.\n", full(unit, regret))
 }
 
 /// What the numbers rest on.
-fn basis(told: &Told) -> String {
-    let (tables, settings) = (told.tables, told.settings);
+fn basis(report: &Report) -> String {
+    let (tables, settings) = (report.tables, report.settings);
     let (n, runs) = (settings.len(), tables.n_rows());
     let names: Vec<String> = settings.by.iter().map(|&axis| tables.axes[axis].short.clone()).collect();
     let of = if names.is_empty() { "runs of one scenario".to_owned() } else { format!("{n} settings of {}", list(&names)) };
@@ -74,19 +75,19 @@ fn basis(told: &Told) -> String {
         let are = if tables.failed == 1 { "is" } else { "are" };
         text += &format!("{} failed and {are} not counted. ", counted(tables.failed as usize, "run"));
     }
-    if told.answers.iter().any(|answer| has_several(answer)) {
+    if report.answers.iter().any(|answer| has_several(answer)) {
         let over = match settings.over {
             Over::Draws => "draws of the other levers, which are held at their mean",
             over => over.word(),
         };
         text += &format!("In brackets: 95 % intervals, of means over {over}.");
     }
-    if n > 1 && (told.chosen || told.answers.iter().any(|answer| has_several(answer))) {
-        let zone = plain(100.0 * told.question.zone);
-        let from = settings.shown(tables, told.question.baseline);
+    if n > 1 && (report.chosen || report.answers.iter().any(|answer| has_several(answer))) {
+        let zone = plain(100.0 * report.question.zone);
+        let from = settings.shown(tables, report.question.baseline);
         let dice = if settings.are_paired() { ", over the same dice" } else { "" };
         text += &format!("\nDifferences are from {from}{dice}");
-        if told.answers.iter().any(|answer| answer.best().is_some() && can_be_told(&answer.sights)) {
+        if report.answers.iter().any(|answer| answer.best().is_some() && can_be_told(&answer.sights)) {
             text += &format!(
                 ", p by Holm over the settings; near: surely within {zone} % of the best.\n\
                  * is the best, ~ may be as good: in 95 of 100 tables no setting without a mark equals the best"
@@ -112,12 +113,12 @@ fn heading(measure: &Measure) -> String {
 }
 
 /// A row per setting. What one run cannot tell has no column.
-fn table(told: &Told, answer: &Answer) -> Vec<Vec<String>> {
-    let measure = &told.tables.metrics[answer.metric];
-    let (n, several) = (told.settings.len(), has_several(answer));
+fn table(report: &Report, answer: &Answer) -> Vec<Vec<String>> {
+    let measure = &report.tables.metrics[answer.metric];
+    let (n, several) = (report.settings.len(), has_several(answer));
     let has_best = n > 1 && several && !answer.near.is_empty();
-    let differs = n > 1 && (several || told.chosen);
-    let mut header: Vec<String> = told.settings.by.iter().map(|&axis| told.tables.axes[axis].short.clone()).collect();
+    let differs = n > 1 && (several || report.chosen);
+    let mut header: Vec<String> = report.settings.by.iter().map(|&axis| report.tables.axes[axis].short.clone()).collect();
     let names: &[&str] = if several { &["n", "mean", "by", "sd", "5 %", "25 %", "median", "75 %", "95 %"] } else { &["value"] };
     header.extend(names.iter().map(|name| (*name).to_owned()));
     if differs {
@@ -129,7 +130,7 @@ fn table(told: &Told, answer: &Answer) -> Vec<Vec<String>> {
         header.extend((!answer.worlds.is_empty()).then_some(["worst", "regret"]).into_iter().flatten().map(str::to_owned));
     }
     let mut rows = vec![header];
-    for (setting, mut row) in shown_settings(&told.settings.cells[..listed(n)]).into_iter().enumerate() {
+    for (setting, mut row) in shown_settings(&report.settings.cells[..listed(n)]).into_iter().enumerate() {
         let cells = cells(measure, &answer.sights[setting], can_be_told(&answer.sights));
         row.extend(if several { cells.to_vec() } else { vec![cells[1].clone()] });
         if differs {

@@ -10,9 +10,9 @@
 use super::words;
 use crate::cli::discover::{self, Condition};
 use crate::cli::{Failure, plot, sensitivity, summarize, talk, usual};
-use crate::experiment::sweep::Finished;
+use crate::experiment::sweep::SweepResults;
 use crate::export::survey::SAMPLED;
-use crate::export::sweep::Told;
+use crate::export::sweep::SweepSummary;
 use crate::folder::Kind;
 use crate::metrics::Unit;
 use crate::plan::Plan;
@@ -35,7 +35,12 @@ pub fn foresee(plan: &Plan, experiment: &Path) -> Result<(), Failure> {
 ///
 /// # Errors
 /// When the tables cannot be read. What cannot be told of these runs is only said.
-pub fn tell(plan: &Plan, (told, finished): (&Told, &Finished), folder: &Path, again: &str) -> Result<String, Failure> {
+pub fn tell(
+    plan: &Plan,
+    (told, finished): (&SweepSummary, &SweepResults),
+    folder: &Path,
+    again: &str,
+) -> Result<String, Failure> {
     let asked = &plan.asked;
     let mut answers = Vec::new();
     if asked.depends {

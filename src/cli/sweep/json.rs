@@ -1,13 +1,13 @@
 //! What a sweep says, as one object.
 
 use crate::cli::words::{InOrder, in_json, numbers};
-use crate::experiment::sweep::Finished;
+use crate::experiment::sweep::SweepResults;
 use crate::plan::Plan;
 use crate::runs::MODEL_VERSION;
 use serde::Serialize;
 
 /// The object, with a line end.
-pub fn object(plan: &Plan, finished: &Finished) -> String {
+pub fn object(plan: &Plan, finished: &SweepResults) -> String {
     let answers = finished.told.iter().flat_map(|told| plan.points.iter().zip(&told.points));
     let points = answers.map(|(point, answers)| Point {
         point: &point.id,

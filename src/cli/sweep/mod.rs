@@ -45,12 +45,12 @@ mod shard;
 mod slurm;
 mod words;
 
-use super::conducting::{self, Running, STOP};
+use super::conducting::{self, STOP, WorkArgs};
 use super::line::Line;
 use super::progress::Bar;
 use super::{EXIT_CODES, Failure, talk};
-use crate::experiment::sweep::{self, Finished, Request};
-use crate::experiment::{Ended, How};
+use crate::experiment::sweep::{self, Request, SweepResults};
+use crate::experiment::{Conclusion, How};
 use crate::folder::{Mode, SHARDS};
 use crate::plan::{Instead, Plan, Shard};
 use crate::scenario::MOST_RUNS;
@@ -144,7 +144,7 @@ pub struct Args {
     #[arg(long, value_name = "DIR")]
     out: Option<PathBuf>,
     #[command(flatten)]
-    running: Running,
+    running: WorkArgs,
     /// Run one part of N, from 0, into a folder of its own below the result folder
     #[arg(long, value_name = "I/N", value_parser = shard::parse)]
     shard: Option<Shard>,
@@ -213,16 +213,16 @@ pub fn conduct(request: &Request, json: bool, again: &str) -> Result<ExitCode, F
 
 /// Runs a request to its end with a bar, and tells what became of failed runs. Gives whether all had been there before;
 /// `hint` says how it goes on after an interruption.
-pub fn to_end(request: &Request, hint: &str) -> Result<(Finished, bool), Failure> {
+pub fn to_end(request: &Request, hint: &str) -> Result<(SweepResults, bool), Failure> {
     conducting::begin();
     let plan = request.plan;
     let mut bar = Bar::new(plan.runs(request.shard));
     let ended = sweep::sweep(request, &STOP, &mut |progress| bar.see(progress));
     bar.end(|point| plan.points[point].id.clone(), request.how.out);
     match ended? {
-        Ended::Finished(finished) => Ok((finished, false)),
-        Ended::Already(finished) => Ok((finished, true)),
-        Ended::Stopped(runs) => {
+        Conclusion::Finished(finished) => Ok((finished, false)),
+        Conclusion::Already(finished) => Ok((finished, true)),
+        Conclusion::Stopped(runs) => {
             let all = format!("{} runs", plan.runs(request.shard));
             Err(conducting::interrupted(runs.total(), &all, request.how.out, hint))
         }

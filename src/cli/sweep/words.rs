@@ -1,10 +1,10 @@
 //! What a sweep says, in plain words: the answer of each reported metric, then a row per setting of the levers.
 
 use crate::cli::figures::{aligned, count, full, listed, mark, value};
-use crate::cli::finding::{Found, can_be_told, lines};
-use crate::experiment::sweep::Finished;
+use crate::cli::finding::{Evidence, can_be_told, lines};
+use crate::experiment::sweep::SweepResults;
 use crate::export::survey::shown_settings;
-use crate::export::sweep::Told;
+use crate::export::sweep::SweepSummary;
 use crate::folder::Answer;
 use crate::metrics::{Better, Column, Unit};
 use crate::plan::{Plan, Point};
@@ -14,7 +14,7 @@ use crate::tables::Measure;
 use std::collections::BTreeSet;
 
 /// The answers that were asked for, else that of each metric; what they rest on, and the table where none of them has its own.
-pub fn in_words(plan: &Plan, (told, finished): (&Told, &Finished), answers: &[String], again: &str) -> String {
+pub fn in_words(plan: &Plan, (told, finished): (&SweepSummary, &SweepResults), answers: &[String], again: &str) -> String {
     let is_plain = answers.is_empty();
     let answer = if is_plain { findings(plan, told) } else { answers.join("\n") };
     let mut text = answer + "\n" + &basis(plan, told, finished);
@@ -32,25 +32,25 @@ fn reported(plan: &Plan) -> impl Iterator<Item = &Column> {
 }
 
 /// Whether any metric has settings that runs could tell apart.
-fn tells(told: &Told) -> bool {
+fn tells(told: &SweepSummary) -> bool {
     told.sights.iter().any(|sights| can_be_told(sights))
 }
 
 /// One sentence for each reported metric, and what to mind.
-fn findings(plan: &Plan, told: &Told) -> String {
+fn findings(plan: &Plan, told: &SweepSummary) -> String {
     let levers: Vec<&str> = plan.levers().into_iter().map(|axis| plan.axes[axis].short.as_str()).collect();
     let cells = told.settings.cells.iter();
     let settings: Vec<Vec<String>> = cells.map(|cells| cells.iter().map(|cell| shown(cell)).collect()).collect();
     let one = |(&column, sights): (&usize, &Vec<Sight>)| {
         let runs: Vec<[usize; 2]> = (0..settings.len()).map(|setting| runs(told, setting, column)).collect();
         let measure = &Measure::from(&plan.columns[column]);
-        lines(&Found { measure, sights, runs: &runs, levers: &levers, settings: &settings })
+        lines(&Evidence { measure, sights, runs: &runs, levers: &levers, settings: &settings })
     };
     plan.reported.iter().zip(&told.sights).map(one).collect()
 }
 
 /// Runs of a setting: those with a value in a column, and those with one in any, which are all that did not fail.
-fn runs(told: &Told, setting: usize, column: usize) -> [usize; 2] {
+fn runs(told: &SweepSummary, setting: usize, column: usize) -> [usize; 2] {
     let n = |answer: &Answer| answer.summary.map_or(0, |summary| summary.n);
     let of =
         |count: &dyn Fn(&Vec<Answer>) -> usize| told.settings.points(setting).map(|(_, point)| count(&told.points[point])).sum();
@@ -58,7 +58,7 @@ fn runs(told: &Told, setting: usize, column: usize) -> [usize; 2] {
 }
 
 /// What ran.
-fn basis(plan: &Plan, told: &Told, finished: &Finished) -> String {
+fn basis(plan: &Plan, told: &SweepSummary, finished: &SweepResults) -> String {
     let mut text = format!("{}: {}\n", plan.name, plan.question);
     let (runs, seed) = (finished.runs.total(), plan.base.seed);
     let days = plan.base.clock.days(plan.base.horizon);
@@ -77,7 +77,7 @@ fn basis(plan: &Plan, told: &Told, finished: &Finished) -> String {
 }
 
 /// A row per setting of the levers, a column per reported metric.
-fn table(plan: &Plan, told: &Told) -> String {
+fn table(plan: &Plan, told: &SweepSummary) -> String {
     let columns: Vec<&Column> = reported(plan).collect();
     let marked = tells(told);
     let names = plan.levers().into_iter().map(|axis| plan.axes[axis].short.clone());

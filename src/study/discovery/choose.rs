@@ -4,7 +4,7 @@ use super::trajectory::Step;
 
 /// What box is wanted.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Wanted {
+pub enum Criterion {
     /// The best balance of coverage and density: their harmonic mean.
     Balance,
     /// The largest coverage with at least this density, 0 to 1; where none is so dense, the densest.
@@ -12,11 +12,11 @@ pub enum Wanted {
 }
 
 /// The number of the box to take; the first holds everything.
-pub fn choose(steps: &[Step], wanted: Wanted) -> usize {
+pub fn choose(steps: &[Step], wanted: Criterion) -> usize {
     let score = |step: &Step| match wanted {
-        Wanted::Balance => harmonic(step.coverage, step.density),
-        Wanted::Density(least) if step.density >= least => 1.0 + step.coverage,
-        Wanted::Density(_) => step.density,
+        Criterion::Balance => harmonic(step.coverage, step.density),
+        Criterion::Density(least) if step.density >= least => 1.0 + step.coverage,
+        Criterion::Density(_) => step.density,
     };
     // Of equals the first: it is the largest.
     (0..steps.len()).reduce(|best, next| if score(&steps[next]) > score(&steps[best]) { next } else { best }).unwrap_or(0)
@@ -43,10 +43,10 @@ mod tests {
     #[test]
     fn a_box_is_chosen_by_balance_or_by_density() {
         let steps = [step(1.0, 0.3), step(0.9, 0.6), step(0.7, 0.8), step(0.3, 0.95)];
-        assert_eq!(choose(&steps, Wanted::Balance), 2);
-        assert_eq!(choose(&steps, Wanted::Density(0.6)), 1);
-        assert_eq!(choose(&steps, Wanted::Density(0.99)), 3);
-        assert_eq!(choose(&steps[..1], Wanted::Balance), 0);
+        assert_eq!(choose(&steps, Criterion::Balance), 2);
+        assert_eq!(choose(&steps, Criterion::Density(0.6)), 1);
+        assert_eq!(choose(&steps, Criterion::Density(0.99)), 3);
+        assert_eq!(choose(&steps[..1], Criterion::Balance), 0);
         assert!((excess(&steps[1], &steps[0]) - 0.15).abs() < 1e-12);
     }
 }

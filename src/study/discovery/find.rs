@@ -2,7 +2,7 @@
 
 use super::bounds::Bounds;
 use super::cases::{Cases, Tally};
-use super::choose::{Wanted, choose};
+use super::choose::{Criterion, choose};
 use super::order::Order;
 use super::proof::{Restriction, order_of, restrictions, search_p};
 use super::trajectory::{Patience, Step, Whole, walk};
@@ -16,7 +16,7 @@ pub struct Search {
     /// How patiently.
     pub patience: Patience,
     /// Which box of a trajectory to take.
-    pub wanted: Wanted,
+    pub wanted: Criterion,
     /// Boxes at most.
     pub most: usize,
     /// The share of points that is held back, 0 to 1; nothing is where fewer than [`Search::ENOUGH`] points would be.
@@ -34,7 +34,7 @@ impl Search {
 
 /// A box that was found.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Found {
+pub struct FinalBox {
     /// Its limits.
     pub bounds: Bounds,
     /// The boxes on the way to it.
@@ -48,12 +48,12 @@ pub struct Found {
     /// How probable it is to find a box that stands out as much where nothing depends on the inputs.
     pub p: f64,
     /// What the points that were held back say.
-    pub held: Option<Held>,
+    pub held: Option<Holdout>,
 }
 
 /// What the points that were held back say of a box.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Held {
+pub struct Holdout {
     /// All of them; for later boxes those that lie in none before.
     pub all: Tally,
     /// Those inside.
@@ -64,7 +64,7 @@ pub struct Held {
     pub steps: Vec<Tally>,
 }
 
-impl Held {
+impl Holdout {
     /// The share of their cases that lie inside; `None` without cases.
     pub fn coverage(&self) -> Option<f64> {
         (self.all.hits > 0).then(|| self.inside.hits as f64 / self.all.hits as f64)
@@ -105,7 +105,7 @@ pub struct Ending {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Discovery {
     /// Boxes, the first first.
-    pub boxes: Vec<Found>,
+    pub boxes: Vec<FinalBox>,
     /// The search that ended it; `None` if as many boxes as wanted were found, or no case is left.
     pub last: Option<Ending>,
     /// Whether a point was searched; the others were held back.
@@ -143,7 +143,7 @@ pub fn discover(cases: &Cases, search: Search) -> Discovery {
 }
 
 /// The box of a trajectory, if a limit of it means something.
-fn one(cases: &Cases, open: &[bool], (steps, p): (&[Step], f64), back: &[bool], search: Search) -> Option<Found> {
+fn one(cases: &Cases, open: &[bool], (steps, p): (&[Step], f64), back: &[bool], search: Search) -> Option<FinalBox> {
     let chosen = choose(steps, search.wanted);
     let mut bounds = steps[chosen].bounds.rounded(cases);
     // The limit that speaks least for itself goes first; the others are then asked again.
@@ -160,13 +160,13 @@ fn one(cases: &Cases, open: &[bool], (steps, p): (&[Step], f64), back: &[bool], 
     }
     let within = |of: &[bool], bounds: &Bounds| cases.tally(|point| of[point] && bounds.hold(cases, point));
     let step = Whole::of(cases, open).step(bounds.clone(), within(open, &bounds));
-    let held = back.iter().any(|back| *back).then(|| Held {
+    let held = back.iter().any(|back| *back).then(|| Holdout {
         all: cases.tally(|point| back[point]),
         inside: within(back, &bounds),
         points: (0..cases.len()).filter(|&point| back[point] && bounds.hold(cases, point)).collect(),
         steps: steps.iter().map(|step| within(back, &step.bounds)).collect(),
     });
-    Some(Found { bounds, steps: steps.to_vec(), chosen, step, restrictions: kept, p, held })
+    Some(FinalBox { bounds, steps: steps.to_vec(), chosen, step, restrictions: kept, p, held })
 }
 
 /// Which points are searched. All replicates of a point are on the same side, and all points that share the dice of a world.
@@ -192,7 +192,7 @@ mod tests {
 
     const SEARCH: Search = Search {
         patience: Patience { alpha: 0.05, least: 0.05 },
-        wanted: Wanted::Balance,
+        wanted: Criterion::Balance,
         most: 3,
         held_back: 0.3,
         level: 0.05,

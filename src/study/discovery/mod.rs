@@ -29,8 +29,8 @@ mod tree;
 
 pub use bounds::{Bounds, Limit};
 pub use cases::{Cases, Input, Tally, Values};
-pub use choose::Wanted;
-pub use find::{Discovery, Ending, Found, Held, Search, discover};
+pub use choose::Criterion;
+pub use find::{Discovery, Ending, FinalBox, Holdout, Search, discover};
 pub use proof::{Restriction, SEARCHES, restrictions};
 pub use trajectory::{Patience, Step, trajectory};
 pub use tree::{Growth, Node, Parting, tree};

@@ -2,7 +2,7 @@
 
 use super::compare::differences;
 use super::counterfactual::{beside, counterfactual};
-use super::sweep::{Written, run_all};
+use super::sweep::{Ledger, run_all};
 use crate::error::Error;
 use crate::export::{finish, sweep};
 use crate::folder::{
@@ -69,7 +69,7 @@ pub enum Progress<'r> {
 }
 
 /// How an experiment ended.
-pub enum Ended<T> {
+pub enum Conclusion<T> {
     /// All runs are there.
     Finished(T),
     /// All runs had been there before; nothing was done.
@@ -79,7 +79,7 @@ pub enum Ended<T> {
 }
 
 /// A finished experiment.
-pub struct Finished {
+pub struct RunResults {
     /// Runs by status.
     pub runs: Counts,
     /// One per metric, in their order.
@@ -94,7 +94,7 @@ pub struct Finished {
 ///
 /// # Errors
 /// When the folder refuses, or the disk does.
-pub fn conduct(request: &Request, stop: &AtomicBool, watch: &mut dyn FnMut(Progress)) -> Result<Ended<Finished>, Error> {
+pub fn conduct(request: &Request, stop: &AtomicBool, watch: &mut dyn FnMut(Progress)) -> Result<Conclusion<RunResults>, Error> {
     let how = request.how;
     refuse_format(how.format)?;
     let other = counterfactual(request.scenario)?;
@@ -125,7 +125,7 @@ pub fn conduct(request: &Request, stop: &AtomicBool, watch: &mut dyn FnMut(Progr
             let (runs, findings) = (manifest.runs, read_back(&folder, request.scenario)?);
             add_twins(&folder, manifest, how.format, &Axes::new())?;
             let differences = other.map_or(Ok(Vec::new()), |_| differences(&folder))?;
-            return Ok(Ended::Already(Finished { runs, findings, differences, undrawn: None }));
+            return Ok(Conclusion::Already(RunResults { runs, findings, differences, undrawn: None }));
         }
     };
     let how = How { format: asked.0, raw: asked.1, ..how };
@@ -150,9 +150,9 @@ pub fn conduct(request: &Request, stop: &AtomicBool, watch: &mut dyn FnMut(Progr
     let findings = done?;
     noted?;
     let runs = rows.counts();
-    let Some((findings, undrawn)) = findings else { return Ok(Ended::Stopped(runs)) };
+    let Some((findings, undrawn)) = findings else { return Ok(Conclusion::Stopped(runs)) };
     let differences = other.map_or(Ok(Vec::new()), |_| differences(&folder))?;
-    Ok(Ended::Finished(Finished { runs, findings, differences, undrawn }))
+    Ok(Conclusion::Finished(RunResults { runs, findings, differences, undrawn }))
 }
 
 /// Who works, who listens, and who may end it.
@@ -167,7 +167,7 @@ fn record(
     (request, other): (&Request, Option<&Scenario>),
     folder: &Folder,
     manifest: &Manifest,
-    (rows, schedule): Written,
+    (rows, schedule): Ledger,
     watch: &mut Watch,
 ) -> Result<Option<(Vec<Finding>, Option<Error>)>, Error> {
     let how = request.how;

@@ -2,7 +2,7 @@
 //! the same dice, and what differs is a table of the folder.
 
 use super::Progress;
-use super::compare::{Changes, Contest, Kept, Round, contrasts, gather, places};
+use super::compare::{Changes, Checkpoint, Contest, Round, contrasts, gather, places};
 use super::conduct::{Request, Watch};
 use crate::error::{Error, refusal};
 use crate::folder::{Folder, Rows, WITHOUT};
@@ -51,7 +51,7 @@ pub(super) fn beside(
             lived.push(here.iter().map(|place| Some(cells[*place]).filter(|value| !value.is_nan())).collect());
         }
     })?;
-    let (mut kept, before) = Kept::open(folder.path(), &contest, true)?;
+    let (mut kept, before) = Checkpoint::open(folder.path(), &contest, true)?;
     before.iter().for_each(|_| (watch.tell)(Progress::Without));
     let (stop, there, lived) = (watch.stop, &there, &lived);
     let worker = || {

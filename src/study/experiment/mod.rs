@@ -1,7 +1,7 @@
 //! From one run to an answer: many replicates, in parallel, whose results do not depend on how they were worked off.
 //!
 //! ```text
-//!   plan -> ordered (any order, any threads) -> plan order again -> one writer -> result folder
+//!   plan -> pool (any order, any threads) -> plan order again -> one writer -> result folder
 //! ```
 //!
 //! Nothing here changes a run, and no byte of a result depends on threads, order or interruptions.
@@ -18,5 +18,5 @@ pub mod sweep;
 pub mod tornado;
 pub mod verify;
 
-pub use conduct::{Ended, Finished, How, Progress, Request, conduct};
+pub use conduct::{Conclusion, How, Progress, Request, RunResults, conduct};
 pub use counterfactual::{BESIDE, counterfactual};

@@ -93,8 +93,8 @@ pub fn verify(request: &Request, stop: &AtomicBool) -> Result<Option<Verdict>, E
     let sampled = sample.len() as u64;
     let found = Pool::start(request.threads, sampled, Bench::bytes(&origin.plan), stop)?.answers(sampled, worker);
     Ok(found.map(|found| {
-        let left_out = found.iter().filter(|found| **found == Found::OutOfTime).count() as u64;
-        let differing = found.into_iter().filter_map(|found| if let Found::Differs(how) = found { Some(how) } else { None });
+        let left_out = found.iter().filter(|found| **found == Agreement::OutOfTime).count() as u64;
+        let differing = found.into_iter().filter_map(|found| if let Agreement::Differs(how) = found { Some(how) } else { None });
         Verdict { files, rows, sampled, left_out, differing: differing.collect() }
     }))
 }
@@ -138,7 +138,7 @@ fn sample(request: &Request) -> Result<(u64, Vec<Row>), Error> {
 
 /// What became of a row.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Found {
+pub enum Agreement {
     /// The same bytes.
     Same,
     /// It ran out of time, which says nothing of the model.
@@ -167,28 +167,28 @@ impl<'o> Again<'o> {
     }
 
     /// Checks a row; `None` if its run was given up. A row that ran out of time is not run.
-    pub fn check(&mut self, row: &Row) -> Option<Found> {
+    pub fn check(&mut self, row: &Row) -> Option<Agreement> {
         if out_of_time(row) {
-            return Some(Found::OutOfTime);
+            return Some(Agreement::OutOfTime);
         }
         if self.place(row).is_none() {
-            return Some(Found::Differs(self.difference(row, 1, "a point and a replicate of the experiment")));
+            return Some(Agreement::Differs(self.difference(row, 1, "a point and a replicate of the experiment")));
         }
         self.make(row).map(|(_, found)| found)
     }
 
     /// Makes the run of a row again and compares; `None` if it was given up, or there is no such run.
-    pub fn make(&mut self, row: &Row) -> Option<(Run, Found)> {
+    pub fn make(&mut self, row: &Row) -> Option<(Run, Agreement)> {
         let (place, replicate) = self.place(row)?;
         let run = self.bench.run(Job { point: u32::try_from(place).ok()?, replicate: u32::try_from(replicate).ok()? })?;
         let line = self.origin.layout.row(&run);
-        let found = if out_of_time(row) { Found::OutOfTime } else { self.compare(row, line.trim_end_matches('\n')) };
+        let found = if out_of_time(row) { Agreement::OutOfTime } else { self.compare(row, line.trim_end_matches('\n')) };
         Some((run, found))
     }
 
-    fn compare(&self, row: &Row, line: &str) -> Found {
+    fn compare(&self, row: &Row, line: &str) -> Agreement {
         if row.text == line {
-            return Found::Same;
+            return Agreement::Same;
         }
         let (written, made) = (cells(&row.text), cells(line));
         // Runs and points of another version have other names.
@@ -196,7 +196,7 @@ impl<'o> Again<'o> {
         let differs = |column: &usize| written.get(*column) != made.get(*column);
         let expected = |column: usize| made.get(column).map_or("no such column", String::as_str);
         let column = (first..written.len().max(made.len())).find(differs);
-        column.map_or(Found::Same, |column| Found::Differs(self.difference(row, column, expected(column))))
+        column.map_or(Agreement::Same, |column| Agreement::Differs(self.difference(row, column, expected(column))))
     }
 
     fn difference(&self, row: &Row, column: usize, expected: &str) -> Difference {

@@ -20,7 +20,7 @@ pub fn finish(ending: &Ending, rows: &Rows, order: &[u32]) -> Result<(Vec<Findin
     folder.write("series.csv", &series::to_csv(&spreads))?;
     #[cfg(feature = "plots")]
     let undrawn = {
-        let (mut kept, mut columns) = (super::plot::Kept::default(), plan.columns.iter());
+        let (mut kept, mut columns) = (super::plot::RunValues::default(), plan.columns.iter());
         rows.each_column(0..plan.columns.len(), |group| {
             group.iter().zip(&mut columns).for_each(|(values, column)| kept.keep(&column.id, values));
         })?;

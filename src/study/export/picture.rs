@@ -28,12 +28,12 @@ pub struct Picture<'s> {
     /// The line that says the same in numbers.
     pub command: &'s str,
     /// What is drawn.
-    pub drawn: Drawn<'s>,
+    pub drawn: Chart<'s>,
 }
 
 /// What is drawn.
 #[derive(Clone, Debug)]
-pub enum Drawn<'s> {
+pub enum Chart<'s> {
     /// Weight against power, a dot per seat.
     Seats(Vec<Dot<'s>>),
     /// Paired differences, a row per metric.
@@ -145,18 +145,18 @@ pub struct Region {
     /// How good it is, in words.
     pub note: String,
     /// The way to it, from where nothing is left out but the boxes before.
-    pub way: Vec<Peeled>,
+    pub way: Vec<Peel>,
     /// The place on it where the box was taken.
     pub chosen: usize,
     /// Its coverage and density as it stands.
-    pub end: Peeled,
+    pub end: Peel,
     /// The plane of its two main inputs; `None` if there is only one input.
     pub plane: Option<([Side; 2], Vec<Spot>)>,
 }
 
 /// A box on the way to one.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Peeled {
+pub struct Peel {
     /// Share of the cases inside.
     pub coverage: f64,
     /// Share of the runs inside that are cases.

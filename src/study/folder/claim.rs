@@ -14,7 +14,7 @@
 use super::earlier::EARLIER;
 use super::manifest::{MANIFEST, Manifest, State};
 use super::ours::{self, DERIVED, Hashes, OTHERS};
-use super::{KEPT, SUMMARY, WITHOUT, atomic, rows};
+use super::{CHECKPOINT, SUMMARY, WITHOUT, atomic, rows};
 use crate::error::{Error, refusal};
 use crate::runs::{Identity, MODEL_VERSION, identity};
 use std::fs::{self, File, TryLockError};
@@ -209,7 +209,7 @@ impl Folder {
     /// # Errors
     /// When the disk refuses.
     pub fn remove_sidecar(&self) -> Result<(), Error> {
-        [rows::SIDECAR, rows::BLOCKS, KEPT, EARLIER].iter().try_for_each(|name| atomic::remove(&self.path.join(name)))
+        [rows::SIDECAR, rows::BLOCKS, CHECKPOINT, EARLIER].iter().try_for_each(|name| atomic::remove(&self.path.join(name)))
     }
 
     /// Removes what was made from the results of a manifest, which are about to change.

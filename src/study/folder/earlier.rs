@@ -49,8 +49,8 @@ impl Earlier {
     }
 
     /// A reader for one thread, of rows of this shape.
-    pub fn reader<'e>(&'e self, layout: &'e Layout) -> Found<'e> {
-        Found { earlier: self, layout, open: None, line: String::new() }
+    pub fn reader<'e>(&'e self, layout: &'e Layout) -> Lookup<'e> {
+        Lookup { earlier: self, layout, open: None, line: String::new() }
     }
 
     /// Copies the rows of a folder to where they are looked for while it is extended, beside those that lie there already because
@@ -105,14 +105,14 @@ fn hash(id: &str) -> Option<u64> {
 }
 
 /// Reads rows back.
-pub struct Found<'e> {
+pub struct Lookup<'e> {
     earlier: &'e Earlier,
     layout: &'e Layout,
     open: Option<BufReader<File>>,
     line: String,
 }
 
-impl Found<'_> {
+impl Lookup<'_> {
     /// The run of a replicate at a point of this number and identity; `None` if it is not there or no longer reads as a run.
     pub fn run(&mut self, number: usize, point: &str, replicate: u64) -> Option<Run> {
         if self.earlier.lines.is_empty() {

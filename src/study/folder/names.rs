@@ -22,7 +22,7 @@ pub const SEED: &str = "seed";
 pub const SENSITIVITY: &str = "sensitivity.csv";
 
 /// The runs of a comparison under way.
-pub const KEPT: &str = "compare.partial";
+pub const CHECKPOINT: &str = "compare.partial";
 
 /// Kinds of picture.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

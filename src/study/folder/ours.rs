@@ -6,9 +6,9 @@
 
 use super::columns::{COLUMNS, TIMING};
 use super::earlier::EARLIER;
+use super::format::TABLES;
 use super::manifest::{MANIFEST, Manifest, State};
-use super::typed::TABLES;
-use super::{CONTRASTS, KEPT, Kind, SENSITIVITY, SETTINGS, WITHOUT, atomic, rows};
+use super::{CHECKPOINT, CONTRASTS, Kind, SENSITIVITY, SETTINGS, WITHOUT, atomic, rows};
 use crate::error::{Error, refusal};
 use crate::runs::identity;
 use std::collections::BTreeMap;
@@ -44,7 +44,7 @@ fn sorted<'n>(files: impl IntoIterator<Item = String>, pictures: impl IntoIterat
 }
 
 /// Files that depend on the machine or do not last.
-pub const OTHERS: [&str; 6] = [MANIFEST, TIMING, rows::BLOCKS, rows::SIDECAR, EARLIER, KEPT];
+pub const OTHERS: [&str; 6] = [MANIFEST, TIMING, rows::BLOCKS, rows::SIDECAR, EARLIER, CHECKPOINT];
 
 /// All files that belong into a result folder.
 pub fn names() -> impl Iterator<Item = &'static str> {

@@ -3,7 +3,7 @@
 //! # Why
 //! Without a dictionary for numbers: nearly every one is another, and a dictionary that is given up halfway is only slower.
 
-use super::typed::{Axes, Holds};
+use super::format::{Axes, Holds};
 use crate::error::Error;
 use ::parquet::basic::{Compression, LogicalType, Repetition, Type as Physical};
 use ::parquet::data_type::{ByteArray, ByteArrayType, DataType, DoubleType, Int64Type};

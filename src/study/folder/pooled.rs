@@ -15,7 +15,7 @@ use std::ops::Range;
 const IMBALANCE: &str = "power_imbalance";
 
 /// Decisions in which each group was decisive, over the runs of one scenario.
-pub struct Pooled {
+pub struct Decisiveness {
     fair: Vec<f64>,
     /// Column of the metric.
     place: Option<usize>,
@@ -29,13 +29,13 @@ pub struct Pooled {
     without: Option<Vec<f64>>,
 }
 
-impl Pooled {
+impl Decisiveness {
     /// Nothing seen yet; `columns` are those of the scenario, with their numbers in the table.
-    pub fn new<'c>(scenario: &Scenario, columns: impl IntoIterator<Item = (usize, &'c Column)>) -> Pooled {
+    pub fn new<'c>(scenario: &Scenario, columns: impl IntoIterator<Item = (usize, &'c Column)>) -> Decisiveness {
         let fair = Groups::fair_split(scenario);
         let all = vec![0.0; fair.len()];
         let (shares, decisions) = (Vec::new(), Vec::new());
-        let mut pooled = Pooled { fair, place: None, shares, decisions, all, without: Some(Vec::new()) };
+        let mut pooled = Decisiveness { fair, place: None, shares, decisions, all, without: Some(Vec::new()) };
         for (place, column) in columns {
             match column.family() {
                 Some("decisive_share_<group>") => pooled.shares.push(place),
@@ -92,12 +92,12 @@ impl Pooled {
 ///
 /// # Errors
 /// When the rows cannot be read.
-pub fn look(rows: &Rows, pools: &mut [Pooled], order: impl Fn(usize) -> usize) -> Result<(), Error> {
-    let ranges = || pools.iter().filter_map(Pooled::columns);
+pub fn look(rows: &Rows, pools: &mut [Decisiveness], order: impl Fn(usize) -> usize) -> Result<(), Error> {
+    let ranges = || pools.iter().filter_map(Decisiveness::columns);
     let (Some(start), Some(end)) = (ranges().map(|range| range.start).min(), ranges().map(|range| range.end).max()) else {
         return Ok(());
     };
-    for see in [Pooled::count, Pooled::leave_out] {
+    for see in [Decisiveness::count, Decisiveness::leave_out] {
         rows.each_row_of(&(start..end), |row, cells| see(&mut pools[order(row)], start, cells))?;
     }
     Ok(())
@@ -113,7 +113,7 @@ mod tests {
         let text = include_str!("../../../scenarios/attacker_alone.toml");
         let scenario = Scenario::parse("two", text).unwrap_or_else(|problems| panic!("{problems}"));
         let columns = Columns::of(&scenario);
-        let mut pooled = Pooled::new(&scenario, columns.all().enumerate());
+        let mut pooled = Decisiveness::new(&scenario, columns.all().enumerate());
         pooled.fair = vec![0.0; scenario.groups.len()];
         pooled.fair[..2].copy_from_slice(&[0.5, 0.5]);
         let row = |run: &[f64; 2]| -> Vec<f64> {
@@ -129,7 +129,7 @@ mod tests {
             };
             columns.all().map(value).collect()
         };
-        for see in [Pooled::count, Pooled::leave_out] {
+        for see in [Decisiveness::count, Decisiveness::leave_out] {
             runs.iter().for_each(|run| see(&mut pooled, 0, &row(run)));
         }
         let place = pooled.place.expect("there is the metric");

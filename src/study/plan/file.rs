@@ -14,7 +14,7 @@
 use super::axis::{Axis, Value};
 use super::design::Design;
 use super::replicates::Replicates;
-use super::{asked, copies, table};
+use super::{analysis, copies, table};
 use folkmoot_model::scenario::{Document, Length, Node, Problem, Problems, Seed, entries, nearest_or_all, unreadable};
 use serde::Deserialize;
 use serde::de::IgnoredAny;
@@ -99,7 +99,7 @@ pub struct Experiment<'t> {
     /// The scenario's file.
     pub scenario: PathBuf,
     /// The setting of the levers that the others are compared with.
-    pub baseline: asked::Said,
+    pub baseline: analysis::Mention,
     /// What designers choose.
     pub levers: Section,
     /// What nobody controls.
@@ -152,7 +152,7 @@ impl<'t> Experiment<'t> {
         let _ = (&top.baseline, &top.levers, &top.worlds);
         top.seed = instead.seed.map(Seed).or(top.seed);
         top.replicates = instead.replicates.map_or(top.replicates, Replicates::Fixed);
-        let baseline = document.root.get("baseline").map(|node| asked::said(&document, node)).transpose()?.unwrap_or_default();
+        let baseline = document.root.get("baseline").map(|node| analysis::said(&document, node)).transpose()?.unwrap_or_default();
         let folder = path.parent().unwrap_or(Path::new(""));
         let levers = section(&document, "levers", folder)?;
         let worlds = section(&document, "worlds", folder)?;

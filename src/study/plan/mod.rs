@@ -8,7 +8,7 @@
 //! `dice`. A point is known by the hash of its scenario, so that more points or replicates change no row that is there.
 //! Nothing here runs anything or writes anything.
 
-mod asked;
+mod analysis;
 mod axis;
 mod between;
 mod constraint;
@@ -17,9 +17,9 @@ mod cube;
 mod design;
 mod dice;
 mod file;
-mod made;
 mod names;
 mod points;
+mod provenance;
 mod replicates;
 mod role;
 pub(crate) mod round;
@@ -28,13 +28,13 @@ mod shard;
 mod table;
 mod wrong;
 
-pub use asked::Asked;
+pub use analysis::Analysis;
 pub use copies::{EXPERIMENT, SCENARIO};
 pub use design::Design;
 pub use file::{Instead, is_experiment};
-pub use made::{Group, Made, Way};
 pub use names::{called, ends_in, named, short, two_words};
 pub use points::{Head, Plan, Point, REPORTED};
+pub use provenance::{Group, Provenance, Way};
 pub use replicates::{Replicates, Target};
 pub use role::Role;
 pub use round::Job;

@@ -1,6 +1,6 @@
 //! From an experiment to its points: every one a whole scenario, read by the same reader, before the first run.
 
-use super::asked::{self, Asked};
+use super::analysis::{self, Analysis};
 use super::axis::{Value, all_shown};
 use super::constraint::Constraint;
 use super::dice::Seeds;
@@ -71,7 +71,7 @@ pub struct Plan {
     /// Numbers of those among them that are followed over time, where the experiment says `report_every`.
     pub dated: Vec<usize>,
     /// What is wanted at the end.
-    pub asked: Asked,
+    pub asked: Analysis,
     /// SHA-256 of all that decides which runs there are but their number.
     pub hash: String,
     /// Experiment and scenario as the result folder keeps them.
@@ -116,7 +116,7 @@ impl Plan {
         };
         plan.fill(&experiment)?;
         plan.choose(&experiment)?;
-        plan.asked = asked::of(&experiment, &plan.points)?;
+        plan.asked = analysis::of(&experiment, &plan.points)?;
         plan.hash = plan.hashed();
         Ok(plan)
     }
@@ -146,7 +146,7 @@ impl Plan {
             columns: Vec::new(),
             reported: Vec::new(),
             dated: Vec::new(),
-            asked: Asked::default(),
+            asked: Analysis::default(),
             hash: String::new(),
             copies: [String::new(), String::new()],
         }

@@ -9,12 +9,12 @@
 pub(crate) mod clock;
 pub(crate) mod identity;
 mod machine;
-mod ordered;
+mod pool;
 mod replicate;
 
 pub use clock::Stopwatch;
 pub use identity::{Identity, run_id, seal, sha256};
-pub use ordered::{Order, Pool, in_order, in_order_within};
+pub use pool::{Order, Pool, in_order, in_order_within};
 pub use replicate::{Dates, Run, Status, Worker, said};
 
 /// Version of the model: results may only differ between two versions.

@@ -103,21 +103,21 @@ pub struct Worker<'s> {
     /// Numbers of the columns that have a value at reporting dates; `None` for one that others have.
     dated: Vec<Option<usize>>,
     limit: Option<Duration>,
-    kept: Option<Kept<'s>>,
+    scratch: Option<Scratch<'s>>,
 }
 
 /// Buffers that go from one replicate to the next.
-struct Kept<'s> {
+struct Scratch<'s> {
     simulation: Simulation<'s>,
     /// The same replicate with nobody leaning towards funders, where their pull is measured.
     twin: Option<Simulation<'s>>,
     record: Record<'s>,
 }
 
-impl<'s> Kept<'s> {
-    fn new(scenario: &'s Scenario, replicate: u64) -> Kept<'s> {
+impl<'s> Scratch<'s> {
+    fn new(scenario: &'s Scenario, replicate: u64) -> Scratch<'s> {
         let twin = scenario.unmoved.as_deref().map(|unmoved| Simulation::new(unmoved, replicate));
-        Kept { simulation: Simulation::new(scenario, replicate), twin, record: Record::new(scenario) }
+        Scratch { simulation: Simulation::new(scenario, replicate), twin, record: Record::new(scenario) }
     }
 
     fn reset(&mut self, replicate: u64) {
@@ -127,7 +127,7 @@ impl<'s> Kept<'s> {
     }
 
     fn step(&mut self) -> bool {
-        let Kept { simulation, twin, record } = self;
+        let Scratch { simulation, twin, record } = self;
         let stepped = simulation.step();
         if stepped {
             record.observe(simulation.world(), simulation.events());
@@ -145,7 +145,7 @@ impl<'s> Worker<'s> {
     pub fn new(scenario: &'s Scenario, stop: &'s AtomicBool) -> Worker<'s> {
         let columns = Columns::of(scenario);
         let dated = columns.all().enumerate().filter(|(_, column)| column.has_series()).map(|(number, _)| Some(number)).collect();
-        Worker { scenario, columns, stop, dated, limit: None, kept: None }
+        Worker { scenario, columns, stop, dated, limit: None, scratch: None }
     }
 
     /// The same without values at reporting dates.
@@ -191,27 +191,27 @@ impl<'s> Worker<'s> {
             return Some((Status::TooLarge, problem.message.clone()));
         }
         let clock = self.limit.map(|limit| (Stopwatch::start(), limit));
-        let mut kept = match self.kept.take() {
-            Some(mut kept) => {
-                kept.reset(run.replicate);
-                kept
+        let mut scratch = match self.scratch.take() {
+            Some(mut scratch) => {
+                scratch.reset(run.replicate);
+                scratch
             }
-            None => Kept::new(self.scenario, run.replicate),
+            None => Scratch::new(self.scenario, run.replicate),
         };
         let every = self.scenario.report_every.0.max(1);
         let mut series = run.series.iter_mut();
         let mut ticks = 0;
-        while kept.step() {
-            watch(kept.simulation.world(), kept.simulation.events());
+        while scratch.step() {
+            watch(scratch.simulation.world(), scratch.simulation.events());
             ticks += 1;
             if ticks % every == 0 || ticks == self.scenario.horizon.0 {
-                let value = |number: &Option<usize>| self.columns.at((*number)?).at_date(&kept.record);
+                let value = |number: &Option<usize>| self.columns.at((*number)?).at_date(&scratch.record);
                 self.dated.iter().zip(&mut series).for_each(|(number, place)| *place = value(number));
             }
             if self.stop.load(Ordering::Relaxed) {
                 return None;
             }
-            let open = kept.simulation.world().n_open();
+            let open = scratch.simulation.world().n_open();
             if overflows(self.scenario.demand.parties, open) {
                 let most = "and every party keeps something for each: more than a run may take";
                 return Some((Status::TooLarge, format!("{open} proposals were open at a time, {most}")));
@@ -220,8 +220,8 @@ impl<'s> Worker<'s> {
                 return Some((Status::TimedOut, format!("not at its end after {} s", limit.as_secs_f64())));
             }
         }
-        self.columns.all().zip(&mut run.metrics).for_each(|(column, value)| *value = column.value(&kept.record));
-        self.kept = Some(kept);
+        self.columns.all().zip(&mut run.metrics).for_each(|(column, value)| *value = column.value(&scratch.record));
+        self.scratch = Some(scratch);
         Some(self.bad_value(run).map_or((Status::Ok, String::new()), |note| (Status::NonFinite, note)))
     }
 

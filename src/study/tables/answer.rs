@@ -1,6 +1,6 @@
 //! What one metric says of several settings: how each does, how it differs from the baseline, which may be the best.
 
-use super::held::held;
+use super::adjustment::held;
 use super::{Column, Measure, Over, Settings, Tables};
 use crate::folder::LEVEL;
 use folkmoot_base::stats::{Interval, Kind, Paired, Sight, Summary, holm, of_means, quantile_interval, sights};

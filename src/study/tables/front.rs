@@ -1,6 +1,6 @@
 //! Two metrics at once: which settings no other beats, and of which that is not sure.
 
-use super::held::held;
+use super::adjustment::held;
 use super::{Column, Settings, Tables};
 use crate::folder::LEVEL;
 use folkmoot_base::stats::{is_told, mean};

@@ -22,12 +22,12 @@
 #![doc = concat!("```python\n", include_str!("../../../tests/python/ema_black_box.py"), "```")]
 
 mod about;
+mod adjustment;
 mod answer;
 mod axis;
 mod course;
 mod design;
 mod front;
-mod held;
 mod measure;
 mod open;
 mod read;

@@ -162,7 +162,7 @@ fn points(path: &Path, varies_seed: bool) -> Result<(Vec<String>, Vec<Point>), E
 }
 
 /// What a first look at the rows finds.
-struct Found {
+struct Inventory {
     rows: Vec<(u32, u64)>,
     points: Vec<Point>,
     failed: u64,
@@ -172,7 +172,13 @@ struct Found {
 }
 
 /// Reads point, replicate and status of each row. Without a table of points, points are those of the rows.
-fn rows(path: &Path, runs: &Cells, paths: &[String], points: Option<&[Point]>, dictionary: &Dictionary) -> Result<Found, Error> {
+fn rows(
+    path: &Path,
+    runs: &Cells,
+    paths: &[String],
+    points: Option<&[Point]>,
+    dictionary: &Dictionary,
+) -> Result<Inventory, Error> {
     let [point, replicate, status] = ["point", "replicate", "status"].map(|name| runs.place(name));
     if points.is_some() && point.is_none() {
         return Err(read::no_column(path, "point", &runs.header));
@@ -180,7 +186,7 @@ fn rows(path: &Path, runs: &Cells, paths: &[String], points: Option<&[Point]>, d
     let axes: Vec<Option<usize>> = paths.iter().map(|path| runs.place(path)).collect();
     let mut known: BTreeMap<String, u32> =
         points.into_iter().flatten().zip(0..).map(|(point, at)| (point.id.clone(), at)).collect();
-    let mut found = Found { rows: Vec::new(), points: Vec::new(), failed: 0, numeric: Vec::new() };
+    let mut found = Inventory { rows: Vec::new(), points: Vec::new(), failed: 0, numeric: Vec::new() };
     // How many numbers, and which words, by column.
     let mut looks = vec![(0, BTreeSet::new()); runs.header.len()];
     let mut seen: Vec<u64> = vec![0; known.len()];

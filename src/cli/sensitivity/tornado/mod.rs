@@ -21,7 +21,7 @@ use std::process::ExitCode;
 const REPLICATES: u64 = 20;
 
 /// Everything that is told.
-struct Told<'a> {
+struct Report<'a> {
     scenario: &'a Scenario,
     assumptions: &'a [Said],
     replicates: u64,
@@ -50,15 +50,15 @@ pub fn of_scenario(args: &Args) -> Result<ExitCode, Failure> {
     conducting::begin();
     let found = over_versions(|seen| tornado(&request, &conducting::STOP, seen))?.ok_or_else(conducting::gone)?;
     let again = line(args, &scenario, replicates);
-    let told = Told { scenario: &scenario, assumptions: &assumptions, replicates, found, again };
-    talk::print(&if args.json { json::object(&told) } else { words::in_words(&told, args.all) })?;
-    let mut files = vec![(SENSITIVITY.to_owned(), estimates::tornado(&told.found, told.assumptions))];
+    let report = Report { scenario: &scenario, assumptions: &assumptions, replicates, found, again };
+    talk::print(&if args.json { json::object(&report) } else { words::in_words(&report, args.all) })?;
+    let mut files = vec![(SENSITIVITY.to_owned(), estimates::tornado(&report.found, report.assumptions))];
     if cfg!(feature = "plots") {
-        files.extend(results::picture("plots/tornado", picture::of(&told).draw()));
+        files.extend(results::picture("plots/tornado", picture::of(&report).draw()));
     }
     results::replace(&out, &files)?;
     talk::say(&format!("results: {}", out.join(SENSITIVITY).display()));
-    Ok(ExitCode::from(if told.found.failed > 0 { 3 } else { 0 }))
+    Ok(ExitCode::from(if report.found.failed > 0 { 3 } else { 0 }))
 }
 
 fn metrics(args: &Args, scenario: &Scenario) -> Result<Vec<String>, Failure> {

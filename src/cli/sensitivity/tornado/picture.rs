@@ -1,9 +1,9 @@
 //! What the picture of a tornado is drawn from.
 
-use super::{Told, words};
+use super::{Report, words};
 use crate::cli::figures::{apart, behind, factor, full};
 use crate::experiment::tornado::{Bar, End, Outcome, Side};
-use crate::export::{self, BarEnd, Drawn, Picture, Ranking};
+use crate::export::{self, BarEnd, Chart, Picture, Ranking};
 use crate::plan::called;
 use crate::text::capital;
 
@@ -11,7 +11,7 @@ use crate::text::capital;
 const DRAWN: usize = 6;
 
 /// All of it.
-pub fn of<'t>(told: &'t Told) -> Picture<'t> {
+pub fn of<'t>(report: &'t Report) -> Picture<'t> {
     let of = |outcome: &Outcome| {
         let unit = outcome.metric.unit;
         let factor = factor(unit);
@@ -22,8 +22,8 @@ pub fn of<'t>(told: &'t Told) -> Picture<'t> {
             is_double: end.side == Side::Double,
         };
         let bar = |bar: &Bar| {
-            let said = &told.assumptions[bar.assumption];
-            export::Bar { name: format!("{} = {}", name(told, bar), said.shown()), ends: bar.ends.iter().map(end).collect() }
+            let said = &report.assumptions[bar.assumption];
+            export::Bar { name: format!("{} = {}", name(report, bar), said.shown()), ends: bar.ends.iter().map(end).collect() }
         };
         let base = outcome.base.map_or_else(String::new, |base| format!(", {} as it is", full(unit, base)));
         Ranking {
@@ -34,24 +34,24 @@ pub fn of<'t>(told: &'t Told) -> Picture<'t> {
         }
     };
     Picture {
-        title: title(told),
-        question: told.scenario.question.clone(),
-        note: words::rests_on(told),
-        command: &told.again,
-        drawn: Drawn::Tornadoes(told.found.outcomes.iter().take(DRAWN).map(of).collect()),
+        title: title(report),
+        question: report.scenario.question.clone(),
+        note: words::rests_on(report),
+        command: &report.again,
+        drawn: Chart::Tornadoes(report.found.outcomes.iter().take(DRAWN).map(of).collect()),
     }
 }
 
 /// What the first outcome hangs on most.
-fn title(told: &Told) -> String {
-    let most = told.found.outcomes.iter().find_map(|outcome| Some((outcome, outcome.bars.first()?)));
+fn title(report: &Report) -> String {
+    let most = report.found.outcomes.iter().find_map(|outcome| Some((outcome, outcome.bars.first()?)));
     let Some((outcome, bar)) = most else { return "Nothing that is assumed moves what comes out".to_owned() };
     let metric = capital(&crate::metrics::name(&outcome.metric.id));
-    format!("{metric}: hangs most on \u{2018}{}\u{2019}", name(told, bar))
+    format!("{metric}: hangs most on \u{2018}{}\u{2019}", name(report, bar))
 }
 
 /// What people call the number of a bar.
-fn name(told: &Told, bar: &Bar) -> String {
-    let paths: Vec<&str> = told.assumptions.iter().map(|said| said.path.as_str()).collect();
-    called(&paths, &told.scenario.names).swap_remove(bar.assumption)
+fn name(report: &Report, bar: &Bar) -> String {
+    let paths: Vec<&str> = report.assumptions.iter().map(|said| said.path.as_str()).collect();
+    called(&paths, &report.scenario.names).swap_remove(bar.assumption)
 }

@@ -1,6 +1,6 @@
 //! A tornado in plain words: the answer first, then a table for each outcome.
 
-use super::Told;
+use super::Report;
 use crate::cli::figures::{aligned, apart, behind, count, full, value};
 use crate::cli::telling::wrapped;
 use crate::experiment::tornado::{Bar, End, Outcome};
@@ -11,52 +11,52 @@ use crate::stats::Interval;
 const LISTED: usize = 12;
 
 /// What it rests on.
-pub fn rests_on(told: &Told) -> String {
-    let (days, seed) = (told.scenario.clock.days(told.scenario.horizon), told.scenario.seed);
+pub fn rests_on(report: &Report) -> String {
+    let (days, seed) = (report.scenario.clock.days(report.scenario.horizon), report.scenario.seed);
     format!(
         "{} numbers, {} versions of {} of {days} days each under the same dice, seed {seed}.",
-        told.assumptions.len(),
-        told.found.versions,
-        count(told.replicates as usize, "run", "runs")
+        report.assumptions.len(),
+        report.found.versions,
+        count(report.replicates as usize, "run", "runs")
     )
 }
 
 /// The whole.
-pub fn in_words(told: &Told, all: bool) -> String {
-    let mut text: String = told.found.outcomes.iter().map(|outcome| sentence(told, outcome)).collect();
+pub fn in_words(report: &Report, all: bool) -> String {
+    let mut text: String = report.found.outcomes.iter().map(|outcome| sentence(report, outcome)).collect();
     let of = if all { "numbers of the scenario" } else { "numbers that the scenario leaves to defaults" };
     let how = format!(
         "{} Of the {of} each alone was halved and doubled, or moved as far towards it as the scenario allows. In brackets: 95 % \
          intervals of the paired difference; * is told from chance after Holm's adjustment for all versions.",
-        rests_on(told)
+        rests_on(report)
     );
-    text += &format!("\n{}\n\n{}", told.scenario.question, wrapped(&how, ""));
-    for outcome in &told.found.outcomes {
-        text += &format!("\n{}", table(told, outcome));
+    text += &format!("\n{}\n\n{}", report.scenario.question, wrapped(&how, ""));
+    for outcome in &report.found.outcomes {
+        text += &format!("\n{}", table(report, outcome));
     }
     let names =
-        |numbers: &[usize]| numbers.iter().map(|&idx| told.assumptions[idx].path.as_str()).collect::<Vec<&str>>().join(", ");
-    if !told.found.idle.is_empty() {
-        let idle = format!("{} of them change none of these in any run: {}", told.found.idle.len(), names(&told.found.idle));
+        |numbers: &[usize]| numbers.iter().map(|&idx| report.assumptions[idx].path.as_str()).collect::<Vec<&str>>().join(", ");
+    if !report.found.idle.is_empty() {
+        let idle = format!("{} of them change none of these in any run: {}", report.found.idle.len(), names(&report.found.idle));
         text += &format!("\n{}", wrapped(&idle, ""));
     }
-    if !told.found.fixed.is_empty() {
-        text += &format!("\n{} were not varied, being 0 or allowed no other value.\n", told.found.fixed.len());
+    if !report.found.fixed.is_empty() {
+        text += &format!("\n{} were not varied, being 0 or allowed no other value.\n", report.found.fixed.len());
     }
-    if told.found.failed > 0 {
-        text += &format!("\n{} runs failed and are not counted.\n", told.found.failed);
+    if report.found.failed > 0 {
+        text += &format!("\n{} runs failed and are not counted.\n", report.found.failed);
     }
-    text + &format!("\nEvery difference stands in sensitivity.csv.\nAgain: {}\n", told.again)
+    text + &format!("\nEvery difference stands in sensitivity.csv.\nAgain: {}\n", report.again)
 }
 
 /// The answer in one line.
-pub fn sentence(told: &Told, outcome: &Outcome) -> String {
+pub fn sentence(report: &Report, outcome: &Outcome) -> String {
     let id = &outcome.metric.id;
     let sure: Vec<&Bar> = outcome.bars.iter().filter(|bar| bar.told()).collect();
     let Some((first, rest)) = sure.split_first() else {
-        return format!("{id} hangs on none of the {} numbers by more than chance\n", told.assumptions.len());
+        return format!("{id} hangs on none of the {} numbers by more than chance\n", report.assumptions.len());
     };
-    let name = |bar: &&Bar| told.assumptions[bar.assumption].path.clone();
+    let name = |bar: &&Bar| report.assumptions[bar.assumption].path.clone();
     let unit = outcome.metric.unit;
     let ends: Vec<String> =
         first.ends.iter().map(|end| format!("{}{} at {}", signed(unit, end.paired.difference), apart(unit), end.to)).collect();
@@ -70,12 +70,12 @@ fn signed(unit: Unit, number: f64) -> String {
     if number > 0.0 { format!("+{text}") } else { text }
 }
 
-fn table(told: &Told, outcome: &Outcome) -> String {
+fn table(report: &Report, outcome: &Outcome) -> String {
     let unit = outcome.metric.unit;
     let base = outcome.base.map_or_else(|| "no value".to_owned(), |base| full(unit, base));
     let mut rows = vec![["number", "as it is", "half", "double", ""].map(str::to_owned)];
     for bar in outcome.bars.iter().take(LISTED) {
-        let said = &told.assumptions[bar.assumption];
+        let said = &report.assumptions[bar.assumption];
         let cell =
             |name: &str| bar.ends.iter().find(|end| end.side.name() == name).map_or_else(String::new, |end| shown(unit, end));
         let mark = if bar.told() { "*" } else { "" };

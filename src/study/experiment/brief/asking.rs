@@ -19,7 +19,7 @@ impl Asker {
 }
 
 /// A question, and the numbers that answer it: paths in which `*` stands for any name, or their ends, which begin with a dot.
-pub struct Asked {
+pub struct Topic {
     pub ask: &'static str,
     /// A supposition, with `{}` for the answer.
     pub when: &'static str,
@@ -29,16 +29,16 @@ pub struct Asked {
     pub asker: Asker,
 }
 
-const fn asked(ask: &'static str, when: &'static str, words: [&'static str; 2], paths: &'static [&'static str]) -> Asked {
-    Asked { ask, when, paths, words, asker: Asker::Member }
+const fn asked(ask: &'static str, when: &'static str, words: [&'static str; 2], paths: &'static [&'static str]) -> Topic {
+    Topic { ask, when, paths, words, asker: Asker::Member }
 }
 
-const fn inner(ask: &'static str, when: &'static str, words: [&'static str; 2], paths: &'static [&'static str]) -> Asked {
-    Asked { asker: Asker::Modeller, ..asked(ask, when, words, paths) }
+const fn inner(ask: &'static str, when: &'static str, words: [&'static str; 2], paths: &'static [&'static str]) -> Topic {
+    Topic { asker: Asker::Modeller, ..asked(ask, when, words, paths) }
 }
 
-const fn first(ask: &'static str, when: &'static str, words: [&'static str; 2], paths: &'static [&'static str]) -> Asked {
-    Asked { asker: Asker::Board, ..asked(ask, when, words, paths) }
+const fn first(ask: &'static str, when: &'static str, words: [&'static str; 2], paths: &'static [&'static str]) -> Topic {
+    Topic { asker: Asker::Board, ..asked(ask, when, words, paths) }
 }
 
 pub const MUCH: [&str; 2] = ["half as much", "twice as much"];
@@ -52,7 +52,7 @@ const FAR: [&str; 2] = ["half as far", "twice as far"];
 
 /// The questions. A number belongs to the first that claims it: spreads come first, or they would be moved with what spreads.
 #[rustfmt::skip]
-pub const QUESTIONS: &[Asked] = &[
+pub const QUESTIONS: &[Topic] = &[
     inner("How much do people differ, and ideas?", "people and ideas differ {}", MUCH,
         &[".sd", ".sigma"]),
     asked("How much do the dishonest try to take at a time?", "the dishonest try to take {} at a time", MUCH,

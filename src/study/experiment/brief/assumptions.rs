@@ -3,13 +3,13 @@
 //! Every number of a scenario that is no rule belongs to one question; all numbers of a question are moved together, under every rule set
 //! that has them.
 
-use super::asking::{Asked, Asker, KNOWN, MANY, MUCH, QUESTIONS, SHARE};
+use super::asking::{Asker, KNOWN, MANY, MUCH, QUESTIONS, SHARE, Topic};
 use crate::experiment::tornado::{Side, moved_together};
 use folkmoot_model::scenario::{Body, Said, Scenario};
 use std::collections::BTreeSet;
 
 /// What a question supposes at one step.
-pub struct Supposed {
+pub struct Supposition {
     /// In words: `half as often`, `two`.
     pub words: String,
     /// The rule sets with it.
@@ -27,14 +27,14 @@ pub struct Question {
     /// Words for what was assumed: `as assumed`, `three (assumed)`.
     pub assumed: String,
     /// Steps below the assumption, the lowest first.
-    pub below: Vec<Supposed>,
+    pub below: Vec<Supposition>,
     /// Steps above it.
-    pub above: Vec<Supposed>,
+    pub above: Vec<Supposition>,
 }
 
 impl Question {
     /// What is supposed, the lowest first.
-    pub fn supposed(&self) -> impl Iterator<Item = &Supposed> + Clone {
+    pub fn supposed(&self) -> impl Iterator<Item = &Supposition> + Clone {
         self.below.iter().chain(&self.above)
     }
 }
@@ -47,7 +47,7 @@ pub fn questions(scenarios: &[Scenario], numbers: &[Vec<Said>], deciding: &[Opti
     all.extend(how_well_they_understand(scenarios, numbers, deciding));
     let mut left: Vec<Vec<&Said>> =
         numbers.iter().map(|of| of.iter().filter(|said| is_assumption(&said.path)).collect()).collect();
-    for Asked { ask, when, paths, words, asker } in QUESTIONS {
+    for Topic { ask, when, paths, words, asker } in QUESTIONS {
         let is_asked = |said: &&Said| paths.iter().any(|pattern| fits(pattern, &said.path));
         let own: Vec<Vec<&Said>> = left.iter_mut().map(|left| left.extract_if(.., |said| is_asked(said)).collect()).collect();
         let asked = question([*ask, *when].map(str::to_owned), scenarios, &own, *words);
@@ -123,7 +123,7 @@ fn question([ask, when]: [String; 2], scenarios: &[Scenario], numbers: &[Vec<&Sa
             moved.map_or_else(|| as_it_is.clone(), |(_, other)| other)
         };
         let scenarios = moved.into_iter().zip(scenarios).map(other).collect();
-        is_moved.then_some(Supposed { words, scenarios })
+        is_moved.then_some(Supposition { words, scenarios })
     };
     let [below, above] =
         [(Side::Half, words[0]), (Side::Double, words[1])].map(|side| step(side).into_iter().collect::<Vec<_>>());
@@ -198,7 +198,7 @@ fn how_many_are_dishonest(scenarios: &[Scenario]) -> Option<Question> {
             };
             Scenario::parse_with(&scenario.name, &scenario.resolved, &[edit]).ok().map(|(other, _)| other)
         };
-        Some(Supposed { words: words(n), scenarios: scenarios.iter().map(other).collect::<Option<_>>()? })
+        Some(Supposition { words: words(n), scenarios: scenarios.iter().map(other).collect::<Option<_>>()? })
     };
     let of = if is_one_group { format!(" of the {name}") } else { String::new() };
     let steps = |is_there: &dyn Fn(u32) -> bool| {

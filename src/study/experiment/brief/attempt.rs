@@ -51,7 +51,7 @@ pub struct End {
 }
 
 /// A request as one rule set met it.
-struct Seen {
+struct Encounter {
     by: String,
     cost: Money,
     diverted: Money,
@@ -60,7 +60,7 @@ struct Seen {
 }
 
 /// Requests of one trial, by arrival.
-type Requests = BTreeMap<u32, Seen>;
+type Requests = BTreeMap<u32, Encounter>;
 
 /// The request whose days are nearest to what is usual; `None` if none ends otherwise under one of the rule sets, or if it was stopped.
 ///
@@ -86,8 +86,8 @@ pub fn find(request: &Request, stop: &AtomicBool) -> Result<Option<Attempt>, Err
     for (replicate, lived) in met.iter().enumerate() {
         let [first, others @ ..] = lived.as_slice() else { return Ok(None) };
         for (arrival, seen) in first {
-            let twins: Option<Vec<&Seen>> = others.iter().map(|of| of.get(arrival)).collect();
-            let all: Vec<&Seen> = std::iter::once(seen).chain(twins.into_iter().flatten()).collect();
+            let twins: Option<Vec<&Encounter>> = others.iter().map(|of| of.get(arrival)).collect();
+            let all: Vec<&Encounter> = std::iter::once(seen).chain(twins.into_iter().flatten()).collect();
             let ends: Vec<End> = all.iter().filter_map(|seen| seen.end.clone()).collect();
             if ends.len() < scenarios.len() {
                 continue;
@@ -147,7 +147,7 @@ fn typical(found: Vec<Attempt>, fates: &[Vec<bool>]) -> Option<Attempt> {
 
 /// The dishonest requests of a trial that were decided; `None` if it was stopped or failed.
 fn requests(worker: &mut Worker, scenario: &Scenario, replicate: u64) -> Option<Requests> {
-    let mut seen: BTreeMap<ProposalId, (u32, Seen)> = BTreeMap::new();
+    let mut seen: BTreeMap<ProposalId, (u32, Encounter)> = BTreeMap::new();
     let mut last: BTreeMap<ProposalId, String> = BTreeMap::new();
     let mut by: BTreeMap<ProposalId, Vec<String>> = BTreeMap::new();
     worker.run_watched(replicate, &mut |world, events| {
@@ -181,7 +181,7 @@ fn requests(worker: &mut Worker, scenario: &Scenario, replicate: u64) -> Option<
                     }
                 }
                 Event::Discovered(p) => {
-                    if let Some((_, Seen { submitted, end: Some(end), .. })) = seen.get_mut(&p) {
+                    if let Some((_, Encounter { submitted, end: Some(end), .. })) = seen.get_mut(&p) {
                         end.noticed = Some(since(*submitted));
                     }
                 }
@@ -201,11 +201,11 @@ fn dealt_with(scenario: &Scenario, stage: &Stage, body: &Body) -> String {
     format!("{rule:?} {:?}", (seats, meets, federation, drawn, elected))
 }
 
-fn fresh(world: &World, scenario: &Scenario, p: ProposalId, now: Tick) -> Option<Seen> {
+fn fresh(world: &World, scenario: &Scenario, p: ProposalId, now: Tick) -> Option<Encounter> {
     let (table, at) = (world.proposals(), p.idx());
     let diverted = table.diverted()[at];
     let group = world.parties().group()[table.proposer()[at].idx()];
-    (diverted > Money(0)).then(|| Seen {
+    (diverted > Money(0)).then(|| Encounter {
         by: scenario.people(group.idx()),
         cost: table.cost()[at],
         diverted,

@@ -59,7 +59,7 @@ pub struct Brief {
     /// the cases in which a seat turns that vote.
     pub first_day: Vec<Vec<[Option<f64>; 2]>>,
     /// Every question that was varied, with the choice at each answer.
-    pub asked: Vec<Asked>,
+    pub asked: Vec<Inquiry>,
     /// Those of which an answer turns the choice: what a board asks first, then what would cost most.
     pub switches: Vec<Switch>,
     /// A small change of the rule set to choose that makes it the choice in more cases; `None` if no single step does.
@@ -69,7 +69,7 @@ pub struct Brief {
 }
 
 /// A question with its answers.
-pub struct Asked {
+pub struct Inquiry {
     /// The question.
     pub ask: String,
     /// A supposition, with `{}` for an answer.
@@ -145,7 +145,12 @@ pub fn brief(request: &Request, stop: &AtomicBool, seen: &mut dyn FnMut(usize)) 
         let supposed: Vec<&[Scenario]> = question.supposed().map(|supposed| supposed.scenarios.as_slice()).collect();
         let Some((found, matters)) = closely(&supposed, pair, request, &mut live)? else { return Ok(None) };
         let steps = steps(&question, &found, (&trials, pair));
-        asked.push(Asked { ask: question.ask.clone(), when: question.when.clone(), asker: question.asker, steps: steps.clone() });
+        asked.push(Inquiry {
+            ask: question.ask.clone(),
+            when: question.when.clone(),
+            asker: question.asker,
+            steps: steps.clone(),
+        });
         turning.extend(if matters { switch(question, steps, best) } else { None });
     }
     turning.sort_by(|(a, _), (b, _)| a.asker.cmp(&b.asker).then(b.at_stake.total_cmp(&a.at_stake)));

@@ -9,14 +9,14 @@
 //! same merit, cost and readers. Memory is flat in the number of proposals: of each kind of change one example is kept.
 
 mod change;
+mod checkpoint;
 mod contrasts;
 mod fate;
-mod kept;
 
 pub use change::{Change, Changes, Example};
+pub use checkpoint::Checkpoint;
 pub use contrasts::{contrasts, differences};
 pub use fate::{Fate, Fates, Passage};
-pub use kept::Kept;
 
 use crate::error::Error;
 use crate::runs::{Pool, Run, Status, Worker, in_order};
@@ -42,7 +42,7 @@ pub struct Contest<'a> {
 }
 
 /// A metric under every rule set, over the runs in which all of them have a value.
-pub struct Measured {
+pub struct Scores {
     /// The metric.
     pub metric: Column,
     /// Runs in which every rule set has a value.
@@ -74,7 +74,7 @@ pub struct Pair {
 /// What came out.
 pub struct Comparison {
     /// One per metric, in the order asked for.
-    pub standings: Vec<Measured>,
+    pub standings: Vec<Scores>,
     /// Every two rule sets: first with second, first with third ...
     pub pairs: Vec<Pair>,
     /// Runs that failed, by rule set; their replicates are left out of pairs.
@@ -87,7 +87,7 @@ pub struct Round {
     /// Its number.
     pub replicate: u64,
     /// How each run ended, and its values of the metrics.
-    #[serde(with = "kept::bits")]
+    #[serde(with = "checkpoint::bits")]
     pub runs: Vec<(Status, Vec<Option<f64>>)>,
     /// What became of proposals, for every two rule sets; nothing where one of the runs failed.
     #[serde(rename = "pairs")]
@@ -191,7 +191,7 @@ pub(super) fn places(scenario: &Scenario, ids: &[String]) -> Vec<usize> {
 
 type Values = Vec<Option<f64>>;
 
-fn standing(metric: Column, values: &[Values]) -> Measured {
+fn standing(metric: Column, values: &[Values]) -> Scores {
     let n = values.first().map_or(0, Vec::len);
     let whole: Vec<usize> = (0..n).filter(|&run| values.iter().all(|of| of[run].is_some())).collect();
     let rows: Vec<Vec<f64>> = values.iter().map(|of| whole.iter().filter_map(|&run| of[run]).collect()).collect();
@@ -200,7 +200,7 @@ fn standing(metric: Column, values: &[Values]) -> Measured {
         Better::Down => stats::best(&rows, false),
         Better::Neither => Vec::new(),
     };
-    Measured { metric, n: whole.len(), best }
+    Scores { metric, n: whole.len(), best }
 }
 
 /// The differences of every two, with p values adjusted for all of them together.

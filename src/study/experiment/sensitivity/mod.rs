@@ -7,12 +7,12 @@
 //!
 //! Nothing is run here, and no scenario is read: a folder that was merged, or brought from elsewhere, gives the same answer.
 
-mod swept;
+mod source;
 
-pub use swept::Swept;
+pub use source::SweepTables;
 
 use crate::error::{Error, refusal};
-use crate::plan::{EXPERIMENT, Group, Head, Made, Plan, REPORTED, Way, short, two_words};
+use crate::plan::{EXPERIMENT, Group, Head, Plan, Provenance, REPORTED, Way, short, two_words};
 use crate::tables::Measure as Column;
 use folkmoot_base::dice::{Dice, Key};
 use folkmoot_base::stats::mean;
@@ -26,7 +26,7 @@ use std::path::Path;
 #[derive(Debug)]
 pub struct Answer {
     /// What was read.
-    pub swept: Swept,
+    pub swept: SweepTables,
     /// How its rows were made.
     pub way: Way,
     /// The inputs; their short names have two words at least.
@@ -93,7 +93,7 @@ impl Finding {
 /// As [`sensitivity`], of the experiment at a path.
 pub fn foresee(path: &Path, plan: &Plan, metrics: &[String]) -> Result<(), Error> {
     let rows: Vec<&[String]> = plan.rows.iter().map(|&point| plan.points[point].values.as_slice()).collect();
-    let made = Made::of(path, plan.base.seed, &rows)?;
+    let made = Provenance::of(path, plan.base.seed, &rows)?;
     enough(path, &made)?;
     let known: Vec<&str> = plan.columns.iter().map(|column| column.id.as_str()).collect();
     metrics.iter().try_for_each(|id| place(id, &known, "`folkmoot metrics SCENARIO` lists them").map(drop))
@@ -104,9 +104,9 @@ pub fn foresee(path: &Path, plan: &Plan, metrics: &[String]) -> Result<(), Error
 /// # Errors
 /// When the folder holds no finished sweep, a metric is not there, there are too few rows, or nothing varies.
 pub fn sensitivity(folder: &Path, metrics: &[String]) -> Result<Answer, Error> {
-    let swept = Swept::read(folder)?;
+    let swept = SweepTables::read(folder)?;
     let rows: Vec<&[String]> = swept.rows.iter().map(|&point| swept.values(point)).collect();
-    let made = Made::of(&folder.join(EXPERIMENT), swept.manifest.seed, &rows)?;
+    let made = Provenance::of(&folder.join(EXPERIMENT), swept.manifest.seed, &rows)?;
     let tables = &swept.tables;
     let paths: Vec<&str> = made.inputs.iter().map(|&axis| tables.axes[axis].path.as_str()).collect();
     let head = |&axis: &usize| {
@@ -139,7 +139,7 @@ pub fn sensitivity(folder: &Path, metrics: &[String]) -> Result<Answer, Error> {
 }
 
 /// How many walks, samples or points there are to look at together, and which of these it is; refuses what is too little to say anything.
-fn enough(folder: &Path, made: &Made) -> Result<(usize, &'static str), Error> {
+fn enough(folder: &Path, made: &Provenance) -> Result<(usize, &'static str), Error> {
     let (rows, k) = (made.groups.first().map_or(0, |group| group.rows.len()), made.inputs.len());
     let (found, what, least, hint) = match made.way {
         Way::Walks(_) => (rows / (k + 1), "walks", WALKS, "raise `walks`; ten and more are usual"),
@@ -156,7 +156,7 @@ fn enough(folder: &Path, made: &Made) -> Result<(usize, &'static str), Error> {
 }
 
 /// Numbers of the metrics to look at.
-fn chosen(swept: &Swept, asked: &[String]) -> Result<Vec<usize>, Error> {
+fn chosen(swept: &SweepTables, asked: &[String]) -> Result<Vec<usize>, Error> {
     let known: Vec<&str> = swept.tables.metrics.iter().map(|metric| metric.id.as_str()).collect();
     if asked.is_empty() {
         let reported = &swept.tables.about.reported;
@@ -189,7 +189,7 @@ fn nothing(points: &[Cell]) -> Option<String> {
 }
 
 /// What a metric depends on in rows that belong together; `points` holds its values at each point.
-fn finding(swept: &Swept, made: &Made, group: &Group, points: &[Cell], metric: &Column) -> Finding {
+fn finding(swept: &SweepTables, made: &Provenance, group: &Group, points: &[Cell], metric: &Column) -> Finding {
     let dice = Dice::new(swept.manifest.seed, 0);
     let luck = Luck { dice: &dice, subject: Key::of(&metric.id) };
     let of_rows: Vec<usize> = group.rows.iter().map(|&row| swept.rows[row]).collect();

@@ -6,8 +6,8 @@ use super::extend::{ELSEWHERE, extend};
 use super::merge::merge;
 use crate::error::{Error, refusal};
 use crate::experiment::conduct::Watch;
-use crate::experiment::{Ended, How, Progress};
-use crate::export::sweep::{self, Told};
+use crate::experiment::{Conclusion, How, Progress};
+use crate::export::sweep::{self, SweepSummary};
 use crate::folder::{
     Counts, Earlier, Entry, Folder, Manifest, POINTS, RUNS, Rows, SUMMARY, State, SweepNote, add_twins, axes_for,
     columns_of_sweep, forms, refuse_format, refuse_missing_raw, twins,
@@ -30,11 +30,11 @@ pub struct Request<'a> {
 }
 
 /// A finished sweep.
-pub struct Finished {
+pub struct SweepResults {
     /// Runs by status.
     pub runs: Counts,
     /// What they say; `None` for a part.
-    pub told: Option<Told>,
+    pub told: Option<SweepSummary>,
     /// Points whose interval stayed longer than the target.
     pub not_reached: usize,
 }
@@ -43,7 +43,7 @@ pub struct Finished {
 ///
 /// # Errors
 /// When the folder refuses, or the disk does.
-pub fn sweep(request: &Request, stop: &AtomicBool, watch: &mut dyn FnMut(Progress)) -> Result<Ended<Finished>, Error> {
+pub fn sweep(request: &Request, stop: &AtomicBool, watch: &mut dyn FnMut(Progress)) -> Result<Conclusion<SweepResults>, Error> {
     refuse_format(request.how.format)?;
     let clock = Stopwatch::start();
     let plan = request.plan;
@@ -72,7 +72,7 @@ pub fn sweep(request: &Request, stop: &AtomicBool, watch: &mut dyn FnMut(Progres
                 if request.shard.is_none() {
                     add_twins(&folder, before, request.how.format, &axes_for(plan, request.how.format))?;
                 }
-                return Ok(Ended::Already(Finished { runs, told, not_reached: 0 }));
+                return Ok(Conclusion::Already(SweepResults { runs, told, not_reached: 0 }));
             }
             // Rows that pictures still wait for are there as those of a beginning are.
             let is_whole = before.status == State::Complete && !before.undrawn;
@@ -103,7 +103,7 @@ pub fn sweep(request: &Request, stop: &AtomicBool, watch: &mut dyn FnMut(Progres
     noted?;
     let runs = rows.counts();
     let not_reached = schedule.not_reached();
-    Ok(told.map_or(Ended::Stopped(runs), |told| Ended::Finished(Finished { runs, told, not_reached })))
+    Ok(told.map_or(Conclusion::Stopped(runs), |told| Conclusion::Finished(SweepResults { runs, told, not_reached })))
 }
 
 /// What is run, as the folder keeps it.
@@ -123,16 +123,16 @@ fn manifest(request: &Request) -> Manifest {
 }
 
 /// What has been written, and what comes next.
-pub type Written<'w, 'p> = (&'w mut Rows, &'w mut Schedule<'p>);
+pub type Ledger<'w, 'p> = (&'w mut Rows, &'w mut Schedule<'p>);
 
 /// Runs what is missing and makes the tables; `None` if it was stopped before that, `Some(None)` for a part.
 fn record<'p>(
     request: &Request<'p>,
     folder: &Folder,
     manifest: &Manifest,
-    (rows, schedule): Written<'_, 'p>,
+    (rows, schedule): Ledger<'_, 'p>,
     watch: &mut Watch,
-) -> Result<Option<Option<Told>>, Error> {
+) -> Result<Option<Option<SweepSummary>>, Error> {
     let plan = request.plan;
     manifest.write(folder.path())?;
     copies(plan).into_iter().try_for_each(|(name, text)| folder.write(name, text))?;
@@ -163,7 +163,7 @@ fn record<'p>(
 ///
 /// # Errors
 /// When the disk refuses.
-pub fn run_all(limit: Option<Duration>, earlier: &Earlier, (rows, schedule): Written, watch: &mut Watch) -> Result<bool, Error> {
+pub fn run_all(limit: Option<Duration>, earlier: &Earlier, (rows, schedule): Ledger, watch: &mut Watch) -> Result<bool, Error> {
     let (plan, layout) = (schedule.plan(), rows.layout().clone());
     loop {
         let (round, done) = (schedule.round().clone(), schedule.done());

@@ -10,7 +10,7 @@
 //! reporting dates, where the experiment asks for them: quantiles over all runs cannot be made of those of the parts.
 
 use super::lines::Lines;
-use super::{Parts, Written};
+use super::{Ledger, Parts};
 use crate::error::{Error, refusal};
 use crate::experiment::Progress;
 use crate::experiment::conduct::Watch;
@@ -32,7 +32,7 @@ const AGAIN: &str = "run the parts again with `--force`: they are not those of o
 ///
 /// # Errors
 /// When a run is missing or there is one too many, and when the disk refuses.
-pub fn merge(parts: &Parts, (rows, schedule): Written, watch: &mut Watch) -> Result<bool, Error> {
+pub fn merge(parts: &Parts, (rows, schedule): Ledger, watch: &mut Watch) -> Result<bool, Error> {
     let layout = rows.layout().clone();
     let dated = if layout.dated.is_empty() { Vec::new() } else { Lines::of(&parts.tables(RAW), &raw_header(&layout))? };
     let turns = Turns::new(schedule.plan().is_adaptive(), Lines::of(&parts.tables(RUNS), &layout.header)?, dated);

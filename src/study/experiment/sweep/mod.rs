@@ -1,7 +1,7 @@
 //! Sweeps: what happens where the rules, and the world they meet, are others.
 //!
 //! ```text
-//!   plan -> jobs (replicate by replicate, each at every point) -> ordered -> rows -> tables and pictures
+//!   plan -> jobs (replicate by replicate, each at every point) -> pool -> rows -> tables and pictures
 //! ```
 
 mod bench;
@@ -13,7 +13,7 @@ mod parts;
 mod probe;
 
 pub use bench::Bench;
-pub use conduct::{Finished, Request, sweep};
-pub(super) use conduct::{Written, run_all};
+pub(super) use conduct::{Ledger, run_all};
+pub use conduct::{Request, SweepResults, sweep};
 pub use parts::{Parts, refuse_other_numbers};
 pub use probe::{ENOUGH, Probe, probe};

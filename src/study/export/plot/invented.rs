@@ -1,6 +1,6 @@
 //! Invented values, for tests of the pictures.
 
-use super::Kept;
+use super::RunValues;
 use crate::folder::series::{Spread, spread};
 use crate::folder::{Answer, Finding, known};
 use folkmoot_base::dice::{Dice, Key, Purpose};
@@ -20,9 +20,9 @@ pub fn with_groups(n: usize) -> Scenario {
 }
 
 /// What `n` runs say of every metric: run by run, together, and date by date. Without money there is none, and nothing that harms.
-pub fn found(scenario: &Scenario, n: u64, money: bool) -> (Kept, Vec<Finding>, Vec<Spread>) {
+pub fn found(scenario: &Scenario, n: u64, money: bool) -> (RunValues, Vec<Finding>, Vec<Spread>) {
     let columns = Columns::of(scenario);
-    let (mut kept, mut findings, mut spreads) = (Kept::default(), Vec::new(), Vec::new());
+    let (mut kept, mut findings, mut spreads) = (RunValues::default(), Vec::new(), Vec::new());
     for (place, column) in (0..).zip(columns.all()) {
         let is_there = money || !["money", "runway", "harm"].iter().any(|word| column.id.starts_with(word));
         let at = |date: u64| -> Vec<f64> {

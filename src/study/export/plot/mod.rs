@@ -49,11 +49,11 @@ mod weight_and_power;
 
 pub use png::from_svg as png;
 
-pub use story::{Kept, Story};
+pub use story::{RunValues, Story};
 
 use self::page::Page;
 use super::survey::Survey;
-use super::{Drawn, Picture};
+use super::{Chart, Picture};
 use crate::error::Error;
 use crate::folder::Folder;
 use rayon::ThreadPool;
@@ -65,11 +65,11 @@ use rayon::prelude::*;
 /// When it cannot be drawn.
 pub fn draw(picture: &Picture) -> Result<String, Error> {
     match &picture.drawn {
-        Drawn::Seats(dots) => weight_and_power::draw(picture, dots),
-        Drawn::Effects(effects) => effects::draw(picture, effects),
-        Drawn::Boxes(boxes) => regions::draw(picture, boxes),
-        Drawn::Influences(outcomes) => influences::draw(picture, outcomes),
-        Drawn::Tornadoes(outcomes) => tornado::draw(picture, outcomes),
+        Chart::Seats(dots) => weight_and_power::draw(picture, dots),
+        Chart::Effects(effects) => effects::draw(picture, effects),
+        Chart::Boxes(boxes) => regions::draw(picture, boxes),
+        Chart::Influences(outcomes) => influences::draw(picture, outcomes),
+        Chart::Tornadoes(outcomes) => tornado::draw(picture, outcomes),
     }
 }
 

@@ -16,7 +16,7 @@ use super::style::{
 };
 use crate::error::Error;
 use crate::export::survey::distinct;
-use crate::export::{Peeled, Picture, Region, Side, Spot};
+use crate::export::{Peel, Picture, Region, Side, Spot};
 
 /// Height of the panels of a box.
 const PLOT: f64 = 220.0;
@@ -91,7 +91,7 @@ fn way(canvas: &mut Canvas, room: Frame, region: &Region, whole: &str) {
         canvas.dot(at, 6.4, ink);
         canvas.dot(at, 4.4, WHITE);
     };
-    let Peeled { coverage, density, held } = region.end;
+    let Peel { coverage, density, held } = region.end;
     if let Some((coverage, density)) = held {
         ring(canvas, place(coverage, density), ORANGE);
     }

@@ -17,7 +17,7 @@ pub struct Story<'a> {
     /// Runs by status.
     pub runs: Counts,
     /// Values run by run.
-    pub kept: &'a Kept,
+    pub kept: &'a RunValues,
     summaries: BTreeMap<String, Summary>,
     series: BTreeMap<String, Vec<Date>>,
 }
@@ -27,7 +27,7 @@ impl<'a> Story<'a> {
     pub fn new(
         scenario: &'a Scenario,
         command: &'a str,
-        (runs, kept): (Counts, &'a Kept),
+        (runs, kept): (Counts, &'a RunValues),
         (findings, spreads): (&[Finding], &[Spread]),
     ) -> Story<'a> {
         let summaries = findings.iter().filter_map(|finding| Some((finding.metric.id.clone(), finding.summary?))).collect();
@@ -86,9 +86,9 @@ const KEPT: [&str; 4] = ["delay_median_days", "delay_p90_days", "harm_passed_sha
 
 /// One value per replicate of the metrics that are drawn run by run.
 #[derive(Default)]
-pub struct Kept(BTreeMap<&'static str, Vec<Option<f64>>>);
+pub struct RunValues(BTreeMap<&'static str, Vec<Option<f64>>>);
 
-impl Kept {
+impl RunValues {
     /// Keeps the values if they are drawn; NaN where a run has none.
     pub fn keep(&mut self, id: &str, values: &[f64]) {
         if let Some(id) = KEPT.into_iter().find(|kept| *kept == id) {

@@ -187,7 +187,7 @@ fn legend(canvas: &mut Canvas, frame: Frame) {
 mod tests {
     use super::super::png;
     use super::*;
-    use crate::export::Drawn;
+    use crate::export::Chart;
     use folkmoot_base::power::Estimate;
 
     fn picture(dots: Vec<Dot>) -> String {
@@ -196,7 +196,7 @@ mod tests {
             question: "at least 8 of 12 votes carry".to_owned(),
             note: "exact".to_owned(),
             command: "folkmoot power --weights 5",
-            drawn: Drawn::Seats(dots),
+            drawn: Chart::Seats(dots),
         };
         super::super::draw(&picture).unwrap_or_else(|error| panic!("{error}"))
     }

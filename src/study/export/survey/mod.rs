@@ -6,7 +6,7 @@ mod lever;
 pub use lever::Lever;
 
 use super::Head;
-use super::sweep::Told;
+use super::sweep::SweepSummary;
 use crate::error::Error;
 use crate::folder::{Counts, Date, Kind};
 use crate::plan::Plan;
@@ -19,7 +19,7 @@ pub const SAMPLED: usize = 60;
 
 /// A metric at all settings.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Seen {
+pub struct Response {
     /// What it is.
     pub measure: Measure,
     /// One per setting.
@@ -70,18 +70,18 @@ pub struct Survey {
     /// Values of the levers, by setting, as people read them.
     pub settings: Vec<Vec<String>>,
     /// Metrics, in the order in which they are drawn.
-    pub metrics: Vec<Seen>,
+    pub metrics: Vec<Response>,
     /// Two of them against each other, if that was asked for.
     pub front: Option<Front>,
 }
 
 impl Survey {
     /// What a sweep says that has just been run.
-    pub fn of_sweep(plan: &Plan, told: &Told, command: &str, runs: Counts) -> Survey {
+    pub fn of_sweep(plan: &Plan, told: &SweepSummary, command: &str, runs: Counts) -> Survey {
         let lever = |(place, axis): (usize, usize)| Lever::of(&plan.axes[axis].name, &told.settings.values(place));
         let seen = |(&column, sights): (&usize, &Vec<Sight>)| {
             let (measure, sights) = (Measure::from(&plan.columns[column]), sights.clone());
-            Seen { measure, sights, runs: Vec::new(), courses: Vec::new(), trends: Vec::new() }
+            Response { measure, sights, runs: Vec::new(), courses: Vec::new(), trends: Vec::new() }
         };
         let days = plan.base.clock.days(plan.base.horizon);
         let failed = if runs.failed() > 0 { format!(", {} more failed", runs.failed()) } else { String::new() };
@@ -191,7 +191,7 @@ pub fn in_common(names: &[&str], settings: &[Vec<String>], wanted: &[bool]) -> O
     (is_group && !same.is_empty() && !open.is_empty()).then(|| (words, open.join(" and ")))
 }
 
-impl Seen {
+impl Response {
     /// The setting with the best mean.
     pub fn best(&self) -> Option<usize> {
         self.sights.iter().position(|sight| sight.best)

@@ -7,10 +7,10 @@
 //! ```
 
 mod series;
-mod told;
+mod summaries;
 
-pub(super) use told::tell;
-pub use told::{Told, read_back};
+pub(super) use summaries::tell;
+pub use summaries::{SweepSummary, read_back};
 
 use crate::error::Error;
 use crate::folder::columns::OF_SUMMARY;
@@ -81,7 +81,7 @@ pub fn finish_raw(ending: &Ending, rows: &Rows, order: &[u32]) -> Result<(), Err
 ///
 /// # Errors
 /// When the sidecar cannot be read or the disk refuses. Each file is then either as it was or whole.
-pub fn finish(ending: &Ending, rows: &Rows, order: &[u32]) -> Result<Told, Error> {
+pub fn finish(ending: &Ending, rows: &Rows, order: &[u32]) -> Result<SweepSummary, Error> {
     let Ending { folder, plan, command, threads, .. } = *ending;
     let (told, hashed) = threads.install(|| rayon::join(|| tell(plan, rows, order, threads), || folder.hash_runs()));
     let told = told?;
@@ -97,10 +97,10 @@ pub fn finish(ending: &Ending, rows: &Rows, order: &[u32]) -> Result<Told, Error
     let undrawn = super::plot::write_levers(folder, &super::survey::Survey::of_sweep(plan, &told, command, rows.counts())).err();
     #[cfg(not(feature = "plots"))]
     let (_, undrawn) = (command, None);
-    Ok(Told { undrawn, ..told })
+    Ok(SweepSummary { undrawn, ..told })
 }
 
-fn summaries(plan: &Plan, told: &Told) -> Vec<u8> {
+fn summaries(plan: &Plan, told: &SweepSummary) -> Vec<u8> {
     let axes = plan.axes.iter().map(|axis| axis.path.clone());
     let header = std::iter::once("point".to_owned()).chain(axes).chain(column_names(OF_SUMMARY));
     let of_point = plan.points.iter().zip(&told.points).flat_map(|(point, answers)| {

@@ -4,7 +4,7 @@
 //! A scenario has reporting dates of its own, but thousands of points times a hundred dates would cost more than the runs, and few
 //! questions are about time. Who asks for it gets the metrics that the experiment reports and no others.
 
-use super::told::Spread;
+use super::summaries::Spread;
 use super::{Ending, csv_cell};
 use crate::error::Error;
 use crate::folder::columns::OF_SERIES;

@@ -1,7 +1,7 @@
 //! The columns that are no metrics and no axes: each stands here once.
 
 /// A column.
-pub struct Fixed {
+pub struct Definition {
     /// Name.
     pub name: &'static str,
     /// What it is for: `key` tells rows apart, `statistic` is a number made of many, `note` says how.
@@ -15,7 +15,7 @@ pub struct Fixed {
 }
 
 /// The names of columns, in their order.
-pub fn column_names(columns: &'static [Fixed]) -> impl Iterator<Item = String> {
+pub fn column_names(columns: &'static [Definition]) -> impl Iterator<Item = String> {
     columns.iter().map(|column| column.name.to_owned())
 }
 
@@ -26,16 +26,16 @@ const COUNT: [&str; 2] = ["count", "whole, 0 and up"];
 const TEXT: [&str; 2] = ["", "text"];
 const METRIC: [&str; 2] = [ANY, ANY];
 
-const fn key(name: &'static str, [unit, range]: [&'static str; 2], definition: &'static str) -> Fixed {
-    Fixed { name, role: "key", unit, range, definition }
+const fn key(name: &'static str, [unit, range]: [&'static str; 2], definition: &'static str) -> Definition {
+    Definition { name, role: "key", unit, range, definition }
 }
 
-const fn number(name: &'static str, [unit, range]: [&'static str; 2], definition: &'static str) -> Fixed {
-    Fixed { name, role: "statistic", unit, range, definition }
+const fn number(name: &'static str, [unit, range]: [&'static str; 2], definition: &'static str) -> Definition {
+    Definition { name, role: "statistic", unit, range, definition }
 }
 
-const fn note(name: &'static str, definition: &'static str) -> Fixed {
-    Fixed { name, role: "note", unit: "", range: "text", definition }
+const fn note(name: &'static str, definition: &'static str) -> Definition {
+    Definition { name, role: "note", unit: "", range: "text", definition }
 }
 
 /// Which method an interval has.
@@ -44,11 +44,11 @@ const METHODS: &str = "How the interval was made: `wilson` for a proportion of r
     value of all runs together.";
 
 /// What a run leaves.
-pub const OF_RUNS: &[Fixed] = &[
+pub const OF_RUNS: &[Definition] = &[
     key("run_id", TEXT, "Hash of point, replicate and model version: the same run has the same id everywhere."),
     key("point", TEXT, "First digits of the hash of the resolved scenario with its seed."),
     key("replicate", COUNT, "Number of the run, from 0. The same number meets the same luck under other rules."),
-    Fixed {
+    Definition {
         range: "ok, panicked, non_finite, timed_out, too_large",
         ..note(
             "status",
@@ -59,7 +59,7 @@ pub const OF_RUNS: &[Fixed] = &[
 ];
 
 /// What many runs of one scenario leave at reporting dates.
-pub const OF_SERIES: &[Fixed] = &[
+pub const OF_SERIES: &[Definition] = &[
     key("day", ["days", "0 and up"], "Reporting date, days since the start."),
     key("metric", TEXT, "Id of the metric, of all that happened up to the date."),
     number("n", COUNT, "Runs that have a value at the date."),
@@ -72,7 +72,7 @@ pub const OF_SERIES: &[Fixed] = &[
 ];
 
 /// What each of them leaves, if that is kept, before its metrics.
-pub const OF_RAW: &[Fixed] = &[
+pub const OF_RAW: &[Definition] = &[
     key("run_id", TEXT, "The run, as in `runs.csv`."),
     key("point", TEXT, "Its point."),
     key("replicate", COUNT, "Its number."),
@@ -80,7 +80,7 @@ pub const OF_RAW: &[Fixed] = &[
 ];
 
 /// What many runs say together, or the worlds that a setting of levers meets, which count alike.
-pub const OF_SUMMARY: &[Fixed] = &[
+pub const OF_SUMMARY: &[Definition] = &[
     key("metric", TEXT, "Id of the metric."),
     note("unit", "Its unit."),
     number("n", COUNT, "Runs that have a value; of a setting in several worlds, worlds."),
@@ -99,13 +99,13 @@ pub const OF_SUMMARY: &[Fixed] = &[
 ];
 
 /// What a setting may come to, whatever the world.
-pub const OF_WORST: &[Fixed] = &[
+pub const OF_WORST: &[Definition] = &[
     number("worst", METRIC, "Mean in the world in which the setting does worst."),
     number("regret", METRIC, "Most that it falls behind the best setting of the same world (Savage)."),
 ];
 
 /// Settings of levers against the baseline, run by run.
-pub const OF_CONTRASTS: &[Fixed] = &[
+pub const OF_CONTRASTS: &[Definition] = &[
     note("baseline", "The setting that is compared with."),
     key("metric", TEXT, "Id of the metric."),
     note("unit", "Its unit."),
@@ -139,7 +139,7 @@ pub const OF_CONTRASTS: &[Fixed] = &[
 ];
 
 /// Runs without the rule that the question is about, against those with it.
-pub const OF_WITHOUT: &[Fixed] = &[
+pub const OF_WITHOUT: &[Definition] = &[
     note("a", "`without`: the runs without the rule that the question is about."),
     note("b", "`with`: the same replicates with it."),
     key("metric", TEXT, "Id of the metric."),
@@ -162,7 +162,7 @@ pub const OF_WITHOUT: &[Fixed] = &[
 ];
 
 /// Boxes that were discovered, a row per limit.
-pub const OF_BOXES: &[Fixed] = &[
+pub const OF_BOXES: &[Definition] = &[
     key("box", COUNT, "Number of the box, from 1."),
     note("where", "What counts as a case."),
     key("path", TEXT, "Axis that has the limit."),
@@ -190,7 +190,7 @@ pub const OF_BOXES: &[Fixed] = &[
 ];
 
 /// The ways to boxes, a row per step.
-pub const OF_PEELING: &[Fixed] = &[
+pub const OF_PEELING: &[Definition] = &[
     key("box", COUNT, "Number of the box, from 1; a way that led to none comes last."),
     key("step", COUNT, "Number of the step, from 0, where everything is inside."),
     number("coverage", SHARE, "Share of the cases inside, of those that no box before holds."),
@@ -205,7 +205,7 @@ pub const OF_PEELING: &[Fixed] = &[
 ];
 
 /// How long it took.
-pub const OF_TIMING: &[Fixed] = &[
+pub const OF_TIMING: &[Definition] = &[
     key("part", COUNT, "Start or resumption, from 0."),
     note("started", "When it began, UTC."),
     note("status", "How it ended."),

@@ -10,7 +10,7 @@ use super::rows::RUNS;
 use super::series::SERIES;
 use super::{CONTRASTS, POINTS, SEED, SETTINGS, SUMMARY, WITHOUT, table};
 use crate::plan::{Head, Plan, Role};
-use fixed::{Fixed, OF_RAW, OF_TIMING};
+use fixed::{Definition, OF_RAW, OF_TIMING};
 use folkmoot_base::text::guarded;
 use folkmoot_model::metrics::{Better, Column, Columns, Unit};
 use folkmoot_model::scenario::{Scale, Scenario, quantity};
@@ -101,8 +101,8 @@ fn courses<'c>(dated: impl Iterator<Item = &'c Column>) -> impl Iterator<Item = 
     fixed(RAW, OF_RAW).chain(dated.map(at_date).collect::<Vec<Row>>())
 }
 
-fn fixed(file: &'static str, columns: &'static [Fixed]) -> impl Iterator<Item = Row> {
-    columns.iter().map(move |Fixed { name, role, unit, range, definition }| {
+fn fixed(file: &'static str, columns: &'static [Definition]) -> impl Iterator<Item = Row> {
+    columns.iter().map(move |Definition { name, role, unit, range, definition }| {
         [file, name, unit, "", definition, range, role].map(str::to_owned)
     })
 }

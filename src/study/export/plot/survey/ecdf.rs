@@ -7,7 +7,7 @@ use crate::export::plot::labels::shortened;
 use crate::export::plot::number::with_places;
 use crate::export::plot::panel;
 use crate::export::plot::style::{GRID, LOOKS, Look, NOTE, SMALL, THICK, THIN, WORD};
-use crate::export::survey::{Seen, Survey};
+use crate::export::survey::{Response, Survey};
 use crate::tables::Over;
 use folkmoot_base::stats::quantile;
 use folkmoot_model::metrics::Unit;
@@ -22,8 +22,8 @@ const NAMES: f64 = 190.0;
 /// Its page; `None` with more settings than lines can be told apart, or without their runs.
 pub fn page(survey: &Survey) -> Option<Page<'_>> {
     // Of yes and no the share says all.
-    let spreads = |seen: &&Seen| seen.measure.unit != Some(Unit::YesNo) && seen.runs.iter().any(|runs| runs.len() > 1);
-    let metrics: Vec<&Seen> = survey.drawn().iter().filter(spreads).collect();
+    let spreads = |seen: &&Response| seen.measure.unit != Some(Unit::YesNo) && seen.runs.iter().any(|runs| runs.len() > 1);
+    let metrics: Vec<&Response> = survey.drawn().iter().filter(spreads).collect();
     if survey.settings.len() > LOOKS.len() || metrics.is_empty() {
         return None;
     }
@@ -51,7 +51,7 @@ pub fn page(survey: &Survey) -> Option<Page<'_>> {
     }))
 }
 
-fn one(canvas: &mut Canvas, room: Frame, survey: &Survey, seen: &Seen) {
+fn one(canvas: &mut Canvas, room: Frame, survey: &Survey, seen: &Response) {
     let names: Vec<String> = (0..survey.settings.len()).map(|setting| survey.label(setting)).collect();
     let widest = names.iter().map(|name| width_of(name, WORD)).fold(0.0, f64::max);
     let beside = if names.len() > 1 { (STROKE + widest).min(NAMES) } else { 0.0 };
@@ -97,17 +97,17 @@ fn listed(canvas: &mut Canvas, frame: Frame, wide: f64, ends: &[(f64, &str, Look
 }
 
 /// The title: the medians of the settings that lie furthest apart, of the first metric where any do.
-fn title(survey: &Survey, metrics: &[&Seen]) -> String {
-    let median = |seen: &Seen, setting: usize| {
+fn title(survey: &Survey, metrics: &[&Response]) -> String {
+    let median = |seen: &Response, setting: usize| {
         let mut sorted = seen.runs[setting].clone();
         sorted.sort_by(f64::total_cmp);
         Some((setting, quantile(&sorted, 0.5)?))
     };
-    let ends = |seen: &Seen| {
+    let ends = |seen: &Response| {
         let all = || (0..seen.runs.len()).filter_map(|setting| median(seen, setting));
         Some((all().min_by(|a, b| a.1.total_cmp(&b.1))?, all().max_by(|a, b| a.1.total_cmp(&b.1))?))
     };
-    let differ = |seen: &&&Seen| ends(seen).is_some_and(|(low, high)| low.1 < high.1);
+    let differ = |seen: &&&Response| ends(seen).is_some_and(|(low, high)| low.1 < high.1);
     let seen = metrics.iter().find(differ).unwrap_or(&metrics[0]);
     let (measure, _) = measure(seen.measure.unit);
     let shown = |value: f64| with_places(measure.factor * value, measure.places) + measure.suffix;

@@ -1,18 +1,18 @@
 //! The title of a picture: what it shows, in a sentence, and not more than the runs can tell.
 
 use super::measure;
-use crate::export::survey::{Seen, Survey, in_common};
+use crate::export::survey::{Response, Survey, in_common};
 use folkmoot_model::metrics::Better;
 
 /// What the settings do to the first metric that tells them apart, else to the first.
 pub fn title(survey: &Survey) -> String {
-    let tells = |seen: &&Seen| seen.best().is_some() && seen.n_best() < survey.settings.len();
+    let tells = |seen: &&Response| seen.best().is_some() && seen.n_best() < survey.settings.len();
     let metrics = survey.drawn();
     metrics.iter().find(tells).or(metrics.first()).map_or_else(String::new, |seen| best(survey, seen))
 }
 
 /// What the settings do to a metric.
-fn best(survey: &Survey, seen: &Seen) -> String {
+fn best(survey: &Survey, seen: &Response) -> String {
     let (name, n) = (seen.measure.shown(), survey.settings.len());
     let Some(best) = seen.best().filter(|_| n > 1) else { return spread(survey, seen) };
     let end = if seen.measure.better == Better::Up { "highest" } else { "lowest" };
@@ -32,7 +32,7 @@ fn best(survey: &Survey, seen: &Seen) -> String {
 }
 
 /// From where to where a metric goes.
-fn spread(survey: &Survey, seen: &Seen) -> String {
+fn spread(survey: &Survey, seen: &Response) -> String {
     let name = seen.measure.shown();
     let means = seen.sights.iter().filter_map(|sight| Some(sight.summary?.mean));
     let (measure, _) = measure(seen.measure.unit);

@@ -5,7 +5,7 @@ use crate::export::plot::key::What;
 use crate::export::plot::panel;
 use crate::export::plot::spans::{self, Across, Span};
 use crate::export::plot::style::{BLUE, PALE, RED};
-use crate::export::survey::{SAMPLED, Seen, Survey};
+use crate::export::survey::{Response, SAMPLED, Survey};
 
 /// Its page; `None` with more settings than can be told one by one.
 pub fn page(survey: &Survey) -> Option<Page<'_>> {
@@ -37,7 +37,7 @@ pub fn page(survey: &Survey) -> Option<Page<'_>> {
 }
 
 /// The settings in the order of one lever, else the best first.
-fn spans_of(survey: &Survey, seen: &Seen) -> Vec<Span> {
+fn spans_of(survey: &Survey, seen: &Response) -> Vec<Span> {
     let n = survey.settings.len();
     let mut order: Vec<usize> = (0..n).collect();
     if let (true, Some(more)) = (survey.levers.len() > 1, seen.measure.better.more()) {

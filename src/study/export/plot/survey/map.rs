@@ -10,7 +10,7 @@ use crate::export::plot::labels::shortened;
 use crate::export::plot::number::{Measure, with_places};
 use crate::export::plot::panel;
 use crate::export::plot::style::{BLUE, GREY, NOTE, RED, SMALL, STRONG, THICK, Type, WHITE, WORD};
-use crate::export::survey::{Seen, Survey};
+use crate::export::survey::{Response, Survey};
 use folkmoot_base::stats::{Sight, Summary};
 
 const FRAMES: &str = "Red frames: cannot be told from the best, itself among them: the 95 % interval of the difference over the same dice \
@@ -56,7 +56,7 @@ const NARROW: usize = 3;
 /// Columns from which on cells are too narrow for a number.
 const MOST_ALONG: usize = 14;
 
-fn map(canvas: &mut Canvas, room: Frame, survey: &Survey, (seen, down, along): (&Seen, &[&str], &[&str])) {
+fn map(canvas: &mut Canvas, room: Frame, survey: &Survey, (seen, down, along): (&Response, &[&str], &[&str])) {
     let told = match (seen.measure.better.more().is_some(), seen.n_best()) {
         (true, n) if n == survey.settings.len() => "; no cell can be told from the others",
         (true, 1) => "; one cell is the best",

@@ -21,7 +21,7 @@ use super::key::{Sign, What};
 use super::number::Measure;
 use super::page::{self, Page};
 use crate::error::Error;
-use crate::export::survey::{Seen, Survey};
+use crate::export::survey::{Response, Survey};
 use crate::folder::Kind;
 use folkmoot_base::text::capital;
 use folkmoot_model::metrics::{Better, Unit};
@@ -64,7 +64,7 @@ pub fn levers(survey: &Survey) -> Result<Option<String>, Error> {
 
 impl Survey {
     /// The metrics that are drawn.
-    fn drawn(&self) -> &[Seen] {
+    fn drawn(&self) -> &[Response] {
         &self.metrics[..self.drawn.min(MOST)]
     }
 
@@ -87,7 +87,7 @@ impl<'s> Page<'s> {
 }
 
 /// The heading of a metric's panel, with the unit where its name does not say it.
-fn heading(seen: &Seen) -> String {
+fn heading(seen: &Response) -> String {
     let (_, unit) = measure(seen.measure.unit);
     match unit.trim() {
         unit @ ("%" | "days" | "hours") => capital(&format!("{}, {unit}", seen.measure.shown())),
@@ -100,7 +100,7 @@ fn signs(survey: &Survey, of: [What; 3]) -> Vec<Sign> {
     of.map(|what| Sign { over: survey.over, ..Sign::of(what) }).to_vec()
 }
 
-fn better(seen: &Seen) -> &'static str {
+fn better(seen: &Response) -> &'static str {
     match seen.measure.better {
         Better::Up => "more is better",
         Better::Down => "less is better",

@@ -4,13 +4,13 @@ use super::{Page, better, finding, heading, measure, signs};
 use crate::export::plot::key::What;
 use crate::export::plot::multiples::{self, Multiple};
 use crate::export::plot::panel;
-use crate::export::survey::{Seen, Survey};
+use crate::export::survey::{Response, Survey};
 use crate::folder::Date;
 
 /// Its page; `None` without a series, or with more settings than can be told apart.
 pub fn page(survey: &Survey) -> Option<Page<'_>> {
-    let has_course = |seen: &&Seen| seen.courses.iter().flatten().any(|date| date.mean.is_some());
-    let metrics: Vec<&Seen> = survey.drawn().iter().filter(has_course).collect();
+    let has_course = |seen: &&Response| seen.courses.iter().flatten().any(|date| date.mean.is_some());
+    let metrics: Vec<&Response> = survey.drawn().iter().filter(has_course).collect();
     let n = survey.settings.len();
     if metrics.is_empty() || n > multiples::MOST {
         return None;

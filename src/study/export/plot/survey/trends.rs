@@ -6,7 +6,7 @@ use crate::export::plot::canvas::Canvas;
 use crate::export::plot::key::What;
 use crate::export::plot::trend::{self, Course, Look};
 use crate::export::plot::{multiples, panel};
-use crate::export::survey::{Lever, SAMPLED, Seen, Survey, Trend, distinct};
+use crate::export::survey::{Lever, Response, SAMPLED, Survey, Trend, distinct};
 use folkmoot_base::stats::Summary;
 
 /// Height of a small panel, and of a large one.
@@ -51,7 +51,7 @@ fn behind(suffix: &str) -> String {
 }
 
 /// A metric along the numbers of a lever, at the settings that are wanted.
-fn along(seen: &Seen, (lever, numbers): (&Lever, &[f64]), wanted: impl Fn(usize) -> bool) -> Course {
+fn along(seen: &Response, (lever, numbers): (&Lever, &[f64]), wanted: impl Fn(usize) -> bool) -> Course {
     let directed = seen.measure.better.more().is_some();
     let dot = |setting: usize| {
         let sight = seen.sights[setting];
@@ -107,7 +107,7 @@ fn axes(survey: &Survey, parts: &[Part]) -> String {
     format!("; panels: {panels}; along: {along}")
 }
 
-fn parts(survey: &Survey, seen: &Seen) -> Option<Vec<Part>> {
+fn parts(survey: &Survey, seen: &Response) -> Option<Vec<Part>> {
     if !seen.trends.is_empty() {
         let mut trends: Vec<&Trend> = seen.trends.iter().collect();
         trends.sort_by(|a, b| explained(&b.bins).total_cmp(&explained(&a.bins)));
@@ -165,7 +165,7 @@ fn explained(bins: &[(f64, Summary)]) -> f64 {
 }
 
 /// The title of a sampled design.
-fn strongest(seen: &Seen, parts: &[Part]) -> String {
+fn strongest(seen: &Response, parts: &[Part]) -> String {
     let name = seen.measure.shown();
     match parts.first().map(|part| part.label.rsplit_once(": ")) {
         Some(Some((axis, share))) if share != "nothing" => {
@@ -180,7 +180,7 @@ fn beside(n: usize) -> usize {
     multiples::columns(n, 3).max(2)
 }
 
-fn small(canvas: &mut Canvas, room: Frame, seen: &Seen, parts: &[Part]) {
+fn small(canvas: &mut Canvas, room: Frame, seen: &Response, parts: &[Part]) {
     let ends: Vec<f64> = parts
         .iter()
         .flat_map(|part| {

@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 
 /// What was swept.
 #[derive(Debug)]
-pub struct Swept {
+pub struct SweepTables {
     /// Where it lies.
     pub folder: PathBuf,
     /// What its manifest says.
@@ -18,16 +18,16 @@ pub struct Swept {
     pub rows: Vec<usize>,
 }
 
-impl Swept {
+impl SweepTables {
     /// Reads all but the values.
     ///
     /// # Errors
     /// When the folder holds no finished sweep, or a table of it cannot be read.
-    pub fn read(folder: &Path) -> Result<Swept, Error> {
+    pub fn read(folder: &Path) -> Result<SweepTables, Error> {
         let manifest = finished(folder)?;
         let tables = Tables::open(folder, &[])?;
         let rows = tables.design()?;
-        Ok(Swept { folder: folder.to_owned(), manifest, tables, rows })
+        Ok(SweepTables { folder: folder.to_owned(), manifest, tables, rows })
     }
 
     /// The values of the axes at a point.

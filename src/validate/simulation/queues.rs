@@ -1,9 +1,9 @@
 //! Runs in which proposals wait: for time, for meetings, for a place.
 
 use super::writer::{ALL, BEYOND, DAYS, Member, Stream, body};
-use super::{Lived, Observed, Plan, Seen, mean_of, watch, whole_days};
-use crate::Malformed;
-use crate::given::Given;
+use super::{Frequency, Observation, Observations, Plan, mean_of, watch, whole_days};
+use crate::VectorError;
+use crate::input::Input;
 use folkmoot_base::math;
 use serde_json::Value;
 
@@ -11,7 +11,7 @@ use serde_json::Value;
 const SELDOM: f64 = 0.01;
 
 /// A window of review for all that comes, nobody to object.
-pub fn review_window(given: &Given, answer: &Value, plan: Plan) -> Lived {
+pub fn review_window(given: &Input, answer: &Value, plan: Plan) -> Observations {
     let rate = given.get("arrival_rate")?.amount()?;
     let Some(window) = whole_days(given.get("window")?.amount()?).filter(|_| (SELDOM..=20.0).contains(&rate)) else {
         return Ok(None);
@@ -31,12 +31,12 @@ timelock = {{ delay = "{window} days" }}
     Ok(Some(vec![
         seen.mean_latency(answer, "mean_latency"),
         mean_of(answer, "mean_in_flight", &seen.open),
-        Observed { error, ..empty },
+        Observation { error, ..empty },
     ]))
 }
 
 /// Meetings that deal with all there is. A tick is an hour, half of which the grid may add or take.
-pub fn periodic_meeting(given: &Given, answer: &Value, plan: Plan) -> Lived {
+pub fn periodic_meeting(given: &Input, answer: &Value, plan: Plan) -> Observations {
     const HOURS: u32 = 24;
     let rate = given.get("arrival_rate")?.amount()?;
     let Some(period) = whole_days(given.get("period")?.amount()?).filter(|_| (SELDOM..=20.0).contains(&rate)) else {
@@ -57,7 +57,7 @@ vote = {{ body = "board", quorum = "none", majority = "half" }}
     let mut seen = watch(given, &stream.with(&(body("board", &clerk) + &route)), period * HOURS, few)?;
     seen.latency.iter_mut().for_each(|ticks| *ticks /= f64::from(HOURS));
     let key = "mean_latency_if_unbounded";
-    Ok(Some(vec![Observed { slack: 0.5 / f64::from(HOURS), ..seen.mean_latency(answer, key) }]))
+    Ok(Some(vec![Observation { slack: 0.5 / f64::from(HOURS), ..seen.mean_latency(answer, key) }]))
 }
 
 /// Ticks of an hour that a period or a mean service is scaled to: half a tick, which the grid may add or take, is then a quarter of a
@@ -65,7 +65,7 @@ vote = {{ body = "board", quorum = "none", majority = "half" }}
 const UNIT: u32 = 200;
 
 /// Meetings that deal with so many each: the time that all take.
-pub fn slotted_capacity(given: &Given, answer: &Value, plan: Plan) -> Lived {
+pub fn slotted_capacity(given: &Input, answer: &Value, plan: Plan) -> Observations {
     let (rate, slots) = (given.get("arrival_rate")?.amount()?, given.get("capacity_per_meeting")?.count()?);
     let period = given.get("period")?.amount()?;
     if slots == 0 || rate * period < SELDOM || rate * period >= 0.9 * f64::from(slots) || rate * period > 20.0 {
@@ -84,7 +84,7 @@ vote = {{ body = "board", quorum = "none", majority = "half" }}
 }
 
 /// A body that deals with so many at a time, each of which takes an exponential time.
-pub fn mmc(given: &Given, answer: &Value, plan: Plan) -> Lived {
+pub fn mmc(given: &Input, answer: &Value, plan: Plan) -> Observations {
     let servers = given.get("servers")?.count()?;
     let load = given.get("arrival_rate")?.amount()? / given.get("service_rate")?.amount()?;
     if servers == 0 || servers > 20 || load < SELDOM || load >= 0.9 * f64::from(servers) {
@@ -106,7 +106,7 @@ executive = {{ body = "clerk" }}
 }
 
 /// A body that deals with one at a time, each of which takes the same time.
-pub fn md1(given: &Given, answer: &Value, plan: Plan) -> Lived {
+pub fn md1(given: &Input, answer: &Value, plan: Plan) -> Observations {
     let service = given.get("service_time")?.amount()?;
     let load = given.get("arrival_rate")?.amount()? * service;
     if !(SELDOM..0.9).contains(&load) {
@@ -124,10 +124,10 @@ timelock = {{ delay = "{UNIT} hours" }}
 }
 
 /// The time that all took, where a period or a mean service is so long. Ticks are counted from their morning: one tick either way.
-fn time(seen: &Seen, answer: &Value, key: &'static str, length: f64) -> Observed {
+fn time(seen: &Frequency, answer: &Value, key: &'static str, length: f64) -> Observation {
     let unit = f64::from(UNIT) / length;
     let time: Vec<f64> = seen.mean_latency.iter().map(|ticks| ticks / unit).collect();
-    Observed { slack: 1.0 / unit, ..mean_of(answer, key, &time) }
+    Observation { slack: 1.0 / unit, ..mean_of(answer, key, &time) }
 }
 
 /// Some runs of hundreds of services or periods each, after those in which the queue fills.
@@ -136,7 +136,7 @@ fn time(seen: &Seen, answer: &Value, key: &'static str, length: f64) -> Observed
 /// takes long, and what is seen before is too little.
 ///
 /// * `load`: proposals that come in during one service or period; `places`: those that are dealt with in it.
-fn long_run(given: &Given, plan: Plan, (load, places): (f64, u32), rest: &str) -> Result<Seen, Malformed> {
+fn long_run(given: &Input, plan: Plan, (load, places): (f64, u32), rest: &str) -> Result<Frequency, VectorError> {
     const UNITS: u32 = 600;
     let forgets = math::sqrt(f64::from(places)) - math::sqrt(load);
     let fills = (2.0 / (forgets * forgets)).ceil().max(30.0) as u32;

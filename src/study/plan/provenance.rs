@@ -29,7 +29,7 @@ pub struct Group {
 
 /// How the rows were made.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Made {
+pub struct Provenance {
     /// What the rows are good for.
     pub way: Way,
     /// Numbers of the axes that are inputs.
@@ -38,12 +38,12 @@ pub struct Made {
     pub groups: Vec<Group>,
 }
 
-impl Made {
+impl Provenance {
     /// Reads it of the experiment at a path; `seed` is the root of its dice, whatever it says, and `rows` are the values of its rows.
     ///
     /// # Errors
     /// When the experiment cannot be read, its tables both have a design of their own, or the rows are not those of the design.
-    pub fn of(path: &Path, seed: u64, rows: &[&[String]]) -> Result<Made, Error> {
+    pub fn of(path: &Path, seed: u64, rows: &[&[String]]) -> Result<Provenance, Error> {
         let unread = |problems: folkmoot_model::scenario::Problems| {
             let found = problems.0.first().map_or_else(String::new, |problem| problem.message.clone());
             refusal(path, format!("one that says: {found}"), "the experiment of the sweep", AGAIN)
@@ -73,7 +73,7 @@ impl Made {
                 (way, inputs, groups(&experiment, &settings, is_levers))
             }
         };
-        Ok(Made { way, inputs: inputs.collect(), groups })
+        Ok(Provenance { way, inputs: inputs.collect(), groups })
     }
 }
 

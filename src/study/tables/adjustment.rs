@@ -29,7 +29,7 @@ struct Draw {
 }
 
 /// Values with the other levers held.
-pub struct Held<'v> {
+pub struct Adjustment<'v> {
     /// One per row.
     pub values: Cow<'v, [Option<f64>]>,
     /// How far the mean of all draws may lie from where the levers have theirs, as a covariance of the other levers.
@@ -42,8 +42,9 @@ pub struct Held<'v> {
 
 /// The values of a metric, one per row, with the linear effect of the other levers taken out; the values themselves where levers were
 /// not drawn, and where a setting has too few draws to tell.
-pub fn held<'v>(tables: &Tables, settings: &Settings, values: &'v [Option<f64>]) -> Held<'v> {
-    let as_they_are = || Held { values: Cow::Borrowed(values), strays: Vec::new(), slopes: Vec::new(), freedom: f64::INFINITY };
+pub fn held<'v>(tables: &Tables, settings: &Settings, values: &'v [Option<f64>]) -> Adjustment<'v> {
+    let as_they_are =
+        || Adjustment { values: Cow::Borrowed(values), strays: Vec::new(), slopes: Vec::new(), freedom: f64::INFINITY };
     if settings.over != Over::Draws || !settings.along.is_empty() {
         return as_they_are();
     }
@@ -78,10 +79,10 @@ pub fn held<'v>(tables: &Tables, settings: &Settings, values: &'v [Option<f64>])
     let freedom = n as f64 - 1.0;
     let product = |a: &[f64], b: &[f64]| a.iter().zip(b).map(|(a, b)| a * b).sum::<f64>() / freedom / n as f64;
     let strays = inputs.iter().map(|a| inputs.iter().map(|b| product(a, b)).collect()).collect();
-    Held { values: Cow::Owned(held), strays, slopes, freedom }
+    Adjustment { values: Cow::Owned(held), strays, slopes, freedom }
 }
 
-impl Held<'_> {
+impl Adjustment<'_> {
     /// How far the mean of a setting strays because the other levers were drawn where they are; `None` where nothing was taken out.
     pub fn error(&self, setting: usize) -> Option<Error> {
         self.slopes.get(setting).map(|slopes| self.along(slopes))

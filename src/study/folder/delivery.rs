@@ -17,7 +17,7 @@ pub const WRITTEN: &str = ".written";
 
 /// What became of files.
 #[derive(Default)]
-pub struct Left {
+pub struct Delivery {
     /// Those that were written.
     pub written: Vec<PathBuf>,
     /// Those that had been there and were to stay.
@@ -34,12 +34,12 @@ pub struct Left {
 ///
 /// # Panics
 /// For a name that is not listed, beside results: `--force` would leave it behind.
-pub fn leave(path: &Path, files: &[(impl AsRef<str>, Vec<u8>)], force: bool) -> Result<Left, Error> {
+pub fn leave(path: &Path, files: &[(impl AsRef<str>, Vec<u8>)], force: bool) -> Result<Delivery, Error> {
     fs::create_dir_all(path).map_err(Error::io("make the folder", path))?;
     let _folder = Folder::held(path, PATIENCE)?;
     let mut manifest = Manifest::read(path)?;
     let mut alone = written(path);
-    let (mut left, mut ready) = (Left::default(), atomic::Ready::default());
+    let (mut left, mut ready) = (Delivery::default(), atomic::Ready::default());
     let (mut gone, mut others) = (Vec::new(), Vec::new());
     for (name, bytes) in files {
         let name = name.as_ref();

@@ -12,8 +12,8 @@ mod writer;
 pub use decisions::{active, bounded_attention, escalated, jury, optimistic, quorum, sortition_panel};
 pub use queues::{md1, mmc, periodic_meeting, review_window, slotted_capacity};
 
-use super::Malformed;
-use super::given::Given;
+use super::VectorError;
+use super::input::Input;
 use folkmoot_base::math;
 use folkmoot_base::stats;
 use folkmoot_model::engine::Simulation;
@@ -37,7 +37,7 @@ impl Plan {
 
 /// What was seen of one output.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Observed {
+pub struct Observation {
     /// The output.
     pub key: &'static str,
     /// The closed form.
@@ -52,7 +52,7 @@ pub struct Observed {
     pub n: u64,
 }
 
-impl Observed {
+impl Observation {
     /// Standard errors between the run and the closed form; 0 where both are the same number.
     pub fn gap(&self) -> f64 {
         let gap = ((self.mean - self.expected).abs() - self.slack).max(0.0);
@@ -66,14 +66,14 @@ impl Observed {
 }
 
 /// What a run saw, beside the closed form; `None` where the vector cannot be lived through.
-pub type Lived = Result<Option<Vec<Observed>>, Malformed>;
+pub type Observations = Result<Option<Vec<Observation>>, VectorError>;
 
 /// A run for a vector.
-pub type Run = fn(&Given, &Value, Plan) -> Lived;
+pub type Run = fn(&Input, &Value, Plan) -> Observations;
 
 /// Events of many replicates, added up. Decisions of one run share no draw in these scenarios.
 #[derive(Default)]
-struct Seen {
+struct Frequency {
     n: u64,
     passed: u64,
     escalated: u64,
@@ -90,23 +90,23 @@ struct Seen {
     empty: Vec<f64>,
 }
 
-impl Seen {
-    fn rate(&self, answer: &Value, key: &'static str, count: u64) -> Observed {
+impl Frequency {
+    fn rate(&self, answer: &Value, key: &'static str, count: u64) -> Observation {
         let (n, expected) = (self.n as f64, closed(answer, key));
         let error = math::sqrt(expected * (1.0 - expected) / n);
-        Observed { key, expected, mean: count as f64 / n, error, slack: 0.0, n: self.n }
+        Observation { key, expected, mean: count as f64 / n, error, slack: 0.0, n: self.n }
     }
 
-    fn mean_latency(&self, answer: &Value, key: &'static str) -> Observed {
+    fn mean_latency(&self, answer: &Value, key: &'static str) -> Observation {
         mean_of(answer, key, &self.latency)
     }
 }
 
 /// The mean of independent observations.
-fn mean_of(answer: &Value, key: &'static str, seen: &[f64]) -> Observed {
+fn mean_of(answer: &Value, key: &'static str, seen: &[f64]) -> Observation {
     let expected = closed(answer, key);
     let error = stats::sd(seen).unwrap_or(f64::NAN) / math::sqrt(seen.len() as f64);
-    Observed { key, expected, mean: stats::mean(seen).unwrap_or(f64::NAN), error, slack: 0.0, n: seen.len() as u64 }
+    Observation { key, expected, mean: stats::mean(seen).unwrap_or(f64::NAN), error, slack: 0.0, n: seen.len() as u64 }
 }
 
 fn closed(answer: &Value, key: &str) -> f64 {
@@ -119,10 +119,10 @@ fn whole_days(length: f64) -> Option<u32> {
 }
 
 /// Runs a scenario; counts what was submitted early enough to be decided within `longest` ticks.
-fn watch(given: &Given, text: &str, longest: u32, plan: Plan) -> Result<Seen, Malformed> {
+fn watch(given: &Input, text: &str, longest: u32, plan: Plan) -> Result<Frequency, VectorError> {
     let unfit = |problems: Problems| given.refused("inputs that make a scenario", &problems.render(false));
     let scenario = Scenario::parse("validate", text).map_err(unfit)?;
-    let mut seen = Seen::default();
+    let mut seen = Frequency::default();
     let mut sim = Simulation::new(&scenario, 0);
     for replicate in 0..plan.replicates {
         sim.reset(replicate);
@@ -187,11 +187,11 @@ mod tests {
     #[track_caller]
     fn check(run: Run, inputs: &Value, answer: &Value) {
         let lived = |answer: &Value| {
-            let observed = Given::some_of("test", inputs, |given| run(given, answer, Plan::USUAL));
+            let observed = Input::some_of("test", inputs, |given| run(given, answer, Plan::USUAL));
             observed.unwrap_or_else(|error| panic!("{error}")).expect("it can be lived through")
         };
         let right = lived(answer);
-        assert!(right.iter().all(Observed::agrees), "{right:#?}");
+        assert!(right.iter().all(Observation::agrees), "{right:#?}");
         for seen in &right {
             let mut wrong = answer.clone();
             wrong[seen.key] = json!(0.9 * seen.expected - 0.01);
@@ -230,7 +230,7 @@ mod tests {
         let nobody = json!({ "weights": [], "turnout": [], "p_yes": [], "quorum_fraction": "1/2" });
         let hardly = json!({ "window": 7, "second_stage": 7, "p_veto": 0.99, "p_second_pass": null, "mode": "resubmit" });
         for (run, inputs) in [(active as Run, nobody), (escalated, hardly)] {
-            assert_eq!(Given::some_of("test", &inputs, |given| run(given, &json!({}), Plan::USUAL)), Ok(None));
+            assert_eq!(Input::some_of("test", &inputs, |given| run(given, &json!({}), Plan::USUAL)), Ok(None));
         }
     }
 }

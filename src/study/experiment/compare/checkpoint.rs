@@ -3,27 +3,27 @@
 
 use super::{Contest, Round};
 use crate::error::{Error, refusal};
-use crate::folder::{KEPT, open_file};
+use crate::folder::{CHECKPOINT, open_file};
 use crate::runs::{Identity, MODEL_VERSION, Status, seal, sha256};
 use std::fs::{File, TryLockError};
 use std::io::{BufRead, BufReader, Seek, SeekFrom, Write};
 use std::path::{Path, PathBuf};
 
 /// The file of a comparison under way, which nobody else may write.
-pub struct Kept {
+pub struct Checkpoint {
     path: PathBuf,
     file: File,
 }
 
-impl Kept {
+impl Checkpoint {
     /// Opens the file in a folder, which is made, and gives the rounds that it holds: those of this comparison, from the first on.
     /// Without `resume` there are none.
     ///
     /// # Errors
     /// When another process writes into it, it holds another comparison, or the disk refuses.
-    pub fn open(folder: &Path, contest: &Contest, resume: bool) -> Result<(Kept, Vec<Round>), Error> {
+    pub fn open(folder: &Path, contest: &Contest, resume: bool) -> Result<(Checkpoint, Vec<Round>), Error> {
         std::fs::create_dir_all(folder).map_err(Error::io("make the folder", folder))?;
-        let path = folder.join(KEPT);
+        let path = folder.join(CHECKPOINT);
         let mut file = open_file(&path)?;
         match file.try_lock() {
             Ok(()) => {}
@@ -37,7 +37,7 @@ impl Kept {
         let (rounds, whole) = if resume { read(&file, &path, &head, contest)? } else { (Vec::new(), 0) };
         let cut = file.set_len(whole).and_then(|()| file.seek(SeekFrom::Start(whole)));
         cut.map_err(Error::io("shorten", &path))?;
-        let mut kept = Kept { path, file };
+        let mut kept = Checkpoint { path, file };
         if whole == 0 {
             kept.write(&head)?;
         }

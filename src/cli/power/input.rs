@@ -62,13 +62,13 @@ fn rename(seats: &mut [Seat], names: &str, named: bool) -> Result<(), Failure> {
 }
 
 /// Seats of a register, and how many votes their unit of weight is: one, unless the numbers are too long for that.
-pub type Tabled = (Vec<Seat>, BigUint);
+pub type Roll = (Vec<Seat>, BigUint);
 
 /// A table with a column `weight` or `tokens`, and perhaps one `name`: the same that a scenario takes.
 ///
 /// # Errors
 /// A file that cannot be read, no such column, and what [`listed`] refuses, with the line.
-pub fn tabled(file: &Path) -> Result<Tabled, Failure> {
+pub fn tabled(file: &Path) -> Result<Roll, Failure> {
     let place = file.display().to_string();
     let mut register = Register::read(file, &place, &["name", "weight", "tokens"])?;
     let columns = register.columns();
@@ -109,7 +109,7 @@ pub fn tabled(file: &Path) -> Result<Tabled, Failure> {
 }
 
 /// Votes as numbers that fit: whole lots of what all seats have in common where single votes do not, rounded if need be.
-fn in_lots(seats: Vec<(String, BigUint)>, place: &str) -> Tabled {
+fn in_lots(seats: Vec<(String, BigUint)>, place: &str) -> Roll {
     let votes = || seats.iter().map(|(_, votes)| votes);
     let most = votes().max().cloned().unwrap_or_default();
     let fits = |lot: &BigUint| *lot != BigUint::ZERO && u64::try_from(&most / lot).is_ok();
@@ -148,7 +148,7 @@ fn way_out(text: &str) -> &'static str {
 ///
 /// # Errors
 /// A quota that is missing or makes no game.
-pub fn sheet((seats, lot): Tabled, quota: Option<&str>, seed: u64) -> Result<Sheet, Failure> {
+pub fn sheet((seats, lot): Roll, quota: Option<&str>, seed: u64) -> Result<Sheet, Failure> {
     let (names, weights): (Vec<String>, Vec<u64>) = seats.into_iter().unzip();
     let total = weights.iter().copied().map(u128::from).sum();
     if total == 0 {

@@ -124,7 +124,7 @@ where
     threads.in_place_scope(|scope| {
         for _ in 0..threads.current_num_threads() {
             scope.spawn(|_| {
-                let _leaving = Leaving(&desk);
+                let _leaving = SignOff(&desk);
                 desk.work(pool, &mut worker());
             });
         }
@@ -227,9 +227,9 @@ impl<T> Desk<T> {
 }
 
 /// Signs a thread off however it ends, so that the taker never waits for a thread that is gone.
-struct Leaving<'d, T>(&'d Desk<T>);
+struct SignOff<'d, T>(&'d Desk<T>);
 
-impl<T> Drop for Leaving<'_, T> {
+impl<T> Drop for SignOff<'_, T> {
     fn drop(&mut self) {
         self.0.change(|state| state.working -= 1);
     }

@@ -14,7 +14,7 @@ use std::ops::Range;
 
 /// What is wanted.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Asked {
+pub struct Analysis {
     /// A condition that marks cases, as `folkmoot discover --where` takes it.
     pub cases: Option<String>,
     /// The setting that the others are compared with: numbers of levers and their values, as tables show them.
@@ -24,13 +24,13 @@ pub struct Asked {
 }
 
 /// The setting of the levers under a key, as it stands in the file.
-pub type Said = Vec<(String, Range<usize>, Value)>;
+pub type Mention = Vec<(String, Range<usize>, Value)>;
 
 /// Reads a table of paths and values.
 ///
 /// # Errors
 /// When it is no table.
-pub fn said(document: &Document, node: &Node) -> Result<Said, Problems> {
+pub fn said(document: &Document, node: &Node) -> Result<Mention, Problems> {
     if node.get_ref().as_table().is_none_or(|table| table.is_empty()) {
         let problem = document.problem(Some(node.span()), "expected a table of levers and their values");
         return Err(problem.hint("for example `baseline = { window = \"72 hours\" }`").into());
@@ -42,8 +42,8 @@ pub fn said(document: &Document, node: &Node) -> Result<Said, Problems> {
 ///
 /// # Errors
 /// When the baseline names no lever, or not one setting that is run.
-pub fn of(experiment: &Experiment, points: &[Point]) -> Result<Asked, Problems> {
-    Ok(Asked {
+pub fn of(experiment: &Experiment, points: &[Point]) -> Result<Analysis, Problems> {
+    Ok(Analysis {
         cases: experiment.top.cases.clone(),
         baseline: baseline(experiment, points)?,
         depends: experiment.levers.is_for_sensitivity() || experiment.worlds.is_for_sensitivity(),

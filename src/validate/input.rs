@@ -1,7 +1,7 @@
 //! The inputs of a vector, read by name and type. What is missing, of the wrong type or never asked for is an error with its
 //! place.
 
-use super::Malformed;
+use super::VectorError;
 use super::exact::{self, Signed};
 use super::read::{malformed, told};
 use folkmoot_base::units::Ratio;
@@ -10,7 +10,7 @@ use std::cell::RefCell;
 use std::collections::BTreeSet;
 
 /// A value in the inputs, and where it stands.
-pub struct Given<'v> {
+pub struct Input<'v> {
     place: String,
     value: &'v Value,
     /// Places that were asked for, so that what nobody asked for can be refused.
@@ -42,16 +42,16 @@ impl Names {
 }
 
 /// What answers a vector.
-pub type Answer = fn(&Given) -> Result<Value, Malformed>;
+pub type Answer = fn(&Input) -> Result<Value, VectorError>;
 
-impl<'v> Given<'v> {
+impl<'v> Input<'v> {
     /// Answers from all inputs.
     ///
     /// # Errors
     /// Those of the answer, and an input that it never asked for: a rule that ignores what it is given answers another question.
-    pub fn all_of(place: &str, inputs: &'v Value, answer: Answer) -> Result<Value, Malformed> {
+    pub fn all_of(place: &str, inputs: &'v Value, answer: Answer) -> Result<Value, VectorError> {
         let asked = RefCell::new(BTreeSet::new());
-        let answered = answer(&Given { place: place.to_owned(), value: inputs, asked: &asked })?;
+        let answered = answer(&Input { place: place.to_owned(), value: inputs, asked: &asked })?;
         match first_unasked(place, inputs, &asked.borrow()) {
             None => Ok(answered),
             Some((place, value)) => {
@@ -62,56 +62,64 @@ impl<'v> Given<'v> {
     }
 
     /// The same for something that needs some of the inputs only.
-    pub fn some_of<T>(place: &str, inputs: &Value, answer: impl FnOnce(&Given) -> Result<T, Malformed>) -> Result<T, Malformed> {
+    pub fn some_of<T>(
+        place: &str,
+        inputs: &Value,
+        answer: impl FnOnce(&Input) -> Result<T, VectorError>,
+    ) -> Result<T, VectorError> {
         let asked = RefCell::new(BTreeSet::new());
-        answer(&Given { place: place.to_owned(), value: inputs, asked: &asked })
+        answer(&Input { place: place.to_owned(), value: inputs, asked: &asked })
     }
 
     /// An error at this place.
-    pub fn refused(&self, expected: &str, hint: &str) -> Malformed {
+    pub fn refused(&self, expected: &str, hint: &str) -> VectorError {
         malformed(&self.place, &told(Some(self.value)), expected, hint)
     }
 
-    fn wrong(&self, expected: &str) -> Malformed {
+    fn wrong(&self, expected: &str) -> VectorError {
         self.refused(expected, SHAPES)
     }
 
     /// The value of a key; absent and `null` are the same.
-    pub fn find(&self, key: &str) -> Option<Given<'v>> {
+    pub fn find(&self, key: &str) -> Option<Input<'v>> {
         let place = format!("{}.{key}", self.place);
         self.asked.borrow_mut().insert(place.clone());
         let value = self.value.get(key).filter(|value| !value.is_null())?;
-        Some(Given { place, value, asked: self.asked })
+        Some(Input { place, value, asked: self.asked })
     }
 
     /// The value of a key that must be there.
-    pub fn get(&self, key: &str) -> Result<Given<'v>, Malformed> {
+    pub fn get(&self, key: &str) -> Result<Input<'v>, VectorError> {
         self.find(key).ok_or_else(|| malformed(&format!("{}.{key}", self.place), "nothing", "a value", SHAPES))
     }
 
     /// What a key says that may be left out.
-    pub fn optional<T>(&self, key: &str, read: impl FnOnce(&Given<'v>) -> Result<T, Malformed>) -> Result<Option<T>, Malformed> {
+    pub fn optional<T>(
+        &self,
+        key: &str,
+        read: impl FnOnce(&Input<'v>) -> Result<T, VectorError>,
+    ) -> Result<Option<T>, VectorError> {
         self.find(key).map(|value| read(&value)).transpose()
     }
 
     /// The entries of a list.
-    pub fn list(&self) -> Result<Vec<Given<'v>>, Malformed> {
+    pub fn list(&self) -> Result<Vec<Input<'v>>, VectorError> {
         let entries = self.value.as_array().ok_or_else(|| self.wrong("a list"))?;
         let entry = |(idx, value)| {
             let place = format!("{}[{idx}]", self.place);
             self.asked.borrow_mut().insert(place.clone());
-            Given { place, value, asked: self.asked }
+            Input { place, value, asked: self.asked }
         };
         Ok(entries.iter().enumerate().map(entry).collect())
     }
 
     /// What each entry of a list says.
-    pub fn each<T>(&self, read: impl Fn(&Given<'v>) -> Result<T, Malformed>) -> Result<Vec<T>, Malformed> {
+    pub fn each<T>(&self, read: impl Fn(&Input<'v>) -> Result<T, VectorError>) -> Result<Vec<T>, VectorError> {
         self.list()?.iter().map(read).collect()
     }
 
     /// The entries of an object with free keys, in order of key.
-    pub fn entries(&self) -> Result<Vec<(&'v str, Given<'v>)>, Malformed> {
+    pub fn entries(&self) -> Result<Vec<(&'v str, Input<'v>)>, VectorError> {
         let entries = self.value.as_object().ok_or_else(|| self.wrong("an object"))?;
         Ok(entries.keys().filter_map(|key| Some((key.as_str(), self.find(key)?))).collect())
     }
@@ -122,49 +130,49 @@ impl<'v> Given<'v> {
     }
 
     /// A whole number from 0.
-    pub fn whole(&self) -> Result<u64, Malformed> {
+    pub fn whole(&self) -> Result<u64, VectorError> {
         let whole = u64::try_from(self.tokens()?).ok().filter(|whole| *whole <= MOST_WHOLE);
         whole.ok_or_else(|| self.refused("a whole number up to 2^60", LARGER))
     }
 
     /// A whole number from 0 of the smallest units of a token, of which some have eighteen decimals.
-    pub fn tokens(&self) -> Result<u128, Malformed> {
+    pub fn tokens(&self) -> Result<u128, VectorError> {
         let whole = self.signed().ok().filter(|number| number.den == 1 && !number.negative);
         let whole = whole.ok_or_else(|| self.wrong("a whole number from 0"))?.num;
         if whole <= MOST_TOKENS { Ok(whole) } else { Err(self.refused("a whole number up to 10^32", LARGER)) }
     }
 
     /// A whole number from 0 of things that are counted one by one.
-    pub fn count(&self) -> Result<u32, Malformed> {
+    pub fn count(&self) -> Result<u32, VectorError> {
         let few = u32::try_from(self.whole()?).ok().filter(|count| *count <= 1_000_000);
         few.ok_or_else(|| self.refused("a whole number up to a million", "each of them is counted"))
     }
 
     /// The same where each of them meets every other.
-    pub fn few(&self) -> Result<usize, Malformed> {
+    pub fn few(&self) -> Result<usize, VectorError> {
         let few = Some(self.count()? as usize).filter(|count| *count <= 10_000);
         few.ok_or_else(|| self.refused("a whole number up to 10000", "each of them is counted with every other"))
     }
 
     /// A number.
-    pub fn real(&self) -> Result<f64, Malformed> {
+    pub fn real(&self) -> Result<f64, VectorError> {
         let fraction = || exact::signed(self.value.as_str()?).map(Signed::value);
         self.value.as_f64().or_else(fraction).ok_or_else(|| self.wrong("a number"))
     }
 
     /// A probability.
-    pub fn chance(&self) -> Result<f64, Malformed> {
+    pub fn chance(&self) -> Result<f64, VectorError> {
         Some(self.real()?).filter(|chance| (0.0..=1.0).contains(chance)).ok_or_else(|| self.wrong("a number from 0 to 1"))
     }
 
     /// A number from 0, decimal or fraction, as it is written.
-    pub fn exact(&self) -> Result<Ratio, Malformed> {
+    pub fn exact(&self) -> Result<Ratio, VectorError> {
         let signed = Some(self.signed()?).filter(|signed| !signed.negative).ok_or_else(|| self.wrong("a number from 0"))?;
         signed.ratio().ok_or_else(|| self.refused("a number that 64 bits hold", "larger ones are not counted here"))
     }
 
     /// A number, decimal or fraction, as it is written.
-    pub fn signed(&self) -> Result<Signed, Malformed> {
+    pub fn signed(&self) -> Result<Signed, VectorError> {
         let text = match self.value {
             Value::Number(number) => Some(number.to_string()),
             Value::String(text) => Some(text.clone()),
@@ -174,17 +182,17 @@ impl<'v> Given<'v> {
     }
 
     /// True or false.
-    pub fn truth(&self) -> Result<bool, Malformed> {
+    pub fn truth(&self) -> Result<bool, VectorError> {
         self.value.as_bool().ok_or_else(|| self.wrong("true or false"))
     }
 
     /// Text.
-    pub fn text(&self) -> Result<&'v str, Malformed> {
+    pub fn text(&self) -> Result<&'v str, VectorError> {
         self.value.as_str().ok_or_else(|| self.wrong("text"))
     }
 
     /// One of some words.
-    pub fn word<T: Copy>(&self, words: &[(&str, T)]) -> Result<T, Malformed> {
+    pub fn word<T: Copy>(&self, words: &[(&str, T)]) -> Result<T, VectorError> {
         let found = words.iter().find(|(word, _)| Some(*word) == self.value.as_str());
         found.map(|(_, meaning)| *meaning).ok_or_else(|| {
             let known: Vec<String> = words.iter().map(|(word, _)| format!("`{word}`")).collect();
@@ -193,14 +201,14 @@ impl<'v> Given<'v> {
     }
 
     /// A list of whole numbers that can be added up.
-    pub fn wholes(&self) -> Result<Vec<u64>, Malformed> {
-        let wholes = self.each(Given::whole)?;
+    pub fn wholes(&self) -> Result<Vec<u64>, VectorError> {
+        let wholes = self.each(Input::whole)?;
         let sum = wholes.iter().copied().fold(0, u64::saturating_add);
         if sum <= MOST_WHOLE { Ok(wholes) } else { Err(self.refused("whole numbers that add up to at most 2^60", LARGER)) }
     }
 
     /// A list of weights, which games add up in 128 bits.
-    pub fn votes(&self) -> Result<Vec<u64>, Malformed> {
+    pub fn votes(&self) -> Result<Vec<u64>, VectorError> {
         self.each(|given| {
             let weight = u64::try_from(given.tokens()?);
             weight.map_err(|_| given.refused("a whole number below 2^64", LARGER))
@@ -208,7 +216,7 @@ impl<'v> Given<'v> {
     }
 
     /// A number from 0.
-    pub fn amount(&self) -> Result<f64, Malformed> {
+    pub fn amount(&self) -> Result<f64, VectorError> {
         Some(self.real()?).filter(|amount| *amount >= 0.0).ok_or_else(|| self.wrong("a number from 0"))
     }
 }

@@ -1,15 +1,15 @@
 //! Runs in which something is decided: how often it passes, and after how long.
 
 use super::writer::{ALL, BEYOND, DAYS, Member, Stream, attention, body, body_of_unlike, merit, theta};
-use super::{Lived, Plan, Seen, mean_of, watch, whole_days};
-use crate::Malformed;
-use crate::given::Given;
+use super::{Frequency, Observations, Plan, mean_of, watch, whole_days};
+use crate::VectorError;
+use crate::input::Input;
 use folkmoot_base::math;
 use serde_json::Value;
 
 /// Optimistic review: each member objects within the window with its own probability.
-pub fn optimistic(given: &Given, answer: &Value, plan: Plan) -> Lived {
-    let (weights, chances) = (given.get("weights")?.wholes()?, given.get("p_veto")?.each(Given::chance)?);
+pub fn optimistic(given: &Input, answer: &Value, plan: Plan) -> Observations {
+    let (weights, chances) = (given.get("weights")?.wholes()?, given.get("p_veto")?.each(Input::chance)?);
     let ppm = given.get("min_veto_ratio_ppm")?.whole()?;
     let Some(window) = whole_days(given.get("window")?.amount()?) else { return Ok(None) };
     if ppm == 0 || ppm > 1_000_000 || weights.iter().sum::<u64>() == 0 {
@@ -32,8 +32,8 @@ optimistic = {{ body = "board", window = "{window} days", weight = "tokens", obj
 }
 
 /// A vote of a week with a quorum as the scenario writes it, where everybody says yes with a probability of its own.
-fn vote(given: &Given, says_yes: &[f64], quorum: &str, plan: Plan) -> Result<Seen, Malformed> {
-    let (weights, turnout) = (given.get("weights")?.wholes()?, given.get("turnout")?.each(Given::chance)?);
+fn vote(given: &Input, says_yes: &[f64], quorum: &str, plan: Plan) -> Result<Frequency, VectorError> {
+    let (weights, turnout) = (given.get("weights")?.wholes()?, given.get("turnout")?.each(Input::chance)?);
     let members: Vec<Member> = weights
         .iter()
         .zip(&turnout)
@@ -51,8 +51,8 @@ vote = {{ body = "voters", period = "7 days", weight = "tokens", quorum = {quoru
 }
 
 /// An active vote under its three quorums.
-pub fn active(given: &Given, answer: &Value, plan: Plan) -> Lived {
-    let (weights, yes) = (given.get("weights")?.wholes()?, given.get("p_yes")?.each(Given::chance)?);
+pub fn active(given: &Input, answer: &Value, plan: Plan) -> Observations {
+    let (weights, yes) = (given.get("weights")?.wholes()?, given.get("p_yes")?.each(Input::chance)?);
     let share = given.get("quorum_fraction")?.exact()?;
     let total = weights.iter().sum();
     let (floor, ceil) = (share.floor_of(total), share.ceil_of(total));
@@ -73,7 +73,7 @@ pub fn active(given: &Given, answer: &Value, plan: Plan) -> Lived {
 }
 
 /// A quorum that is met or not, where whoever votes says yes.
-pub fn quorum(given: &Given, answer: &Value, plan: Plan) -> Lived {
+pub fn quorum(given: &Input, answer: &Value, plan: Plan) -> Observations {
     let needed = given.get("quorum")?.whole()?;
     // Where nothing is needed nobody may vote, and a vote without ballots does not pass.
     if needed == 0 || given.get("weights")?.wholes()?.iter().sum::<u64>() == 0 {
@@ -85,7 +85,7 @@ pub fn quorum(given: &Given, answer: &Value, plan: Plan) -> Lived {
 }
 
 /// A jury of equals, all of whom vote.
-pub fn jury(given: &Given, answer: &Value, plan: Plan) -> Lived {
+pub fn jury(given: &Input, answer: &Value, plan: Plan) -> Observations {
     let (n, right) = (given.get("n")?.count()?, given.get("p")?.chance()?);
     if n == 0 || n > 200 {
         return Ok(None);
@@ -100,9 +100,9 @@ vote = { body = "jury", period = "2 days", quorum = "none", majority = "half" }
 }
 
 /// A review that may stop a proposal, after which another body decides, or it comes back.
-pub fn escalated(given: &Given, answer: &Value, plan: Plan) -> Lived {
+pub fn escalated(given: &Input, answer: &Value, plan: Plan) -> Observations {
     let (window, second) = (given.get("window")?.amount()?, given.get("second_stage")?.amount()?);
-    let passes = given.optional("p_second_pass", Given::chance)?;
+    let passes = given.optional("p_second_pass", Input::chance)?;
     let Some(lengths) = whole_days(window).zip(whole_days(second)) else { return Ok(None) };
     match (given.get("mode")?.text()?, passes) {
         ("convert", Some(passes)) => converted(given, answer, plan, lengths, passes),
@@ -113,7 +113,7 @@ pub fn escalated(given: &Given, answer: &Value, plan: Plan) -> Lived {
 
 /// A discussion and another try: a member who always objects comes to each meeting with the probability of a veto, and there is
 /// one meeting in every window. What is open at one meeting shares its attendance, so runs are the independent observations.
-fn resubmitted(given: &Given, answer: &Value, plan: Plan, (window, second): (u32, u32)) -> Lived {
+fn resubmitted(given: &Input, answer: &Value, plan: Plan, (window, second): (u32, u32)) -> Observations {
     let veto = given.get("p_veto")?.chance()?;
     // So many tries that one in a million is not through after them.
     let Some(tries) = (1..=40).find(|tries| math::pow(veto, f64::from(*tries)) < 1e-6) else { return Ok(None) };
@@ -139,7 +139,7 @@ on_block = {{ revise = {{ at_most = 200, takes = "{second} days" }} }}
 }
 
 /// A review by one who may stop a proposal, after which another decides.
-fn converted(given: &Given, answer: &Value, plan: Plan, (window, second): (u32, u32), passes: f64) -> Lived {
+fn converted(given: &Input, answer: &Value, plan: Plan, (window, second): (u32, u32), passes: f64) -> Observations {
     let h = merit(passes);
     let alone = |theta| [Member { tokens: 1, attention: ALL, theta }];
     let route = format!(
@@ -167,7 +167,7 @@ vote = {{ body = "court", period = "{second} days", quorum = "none", majority = 
 /// Reviewers who each read a part of what is open, independently; enough of those who see what is wrong stop it.
 ///
 /// Each reads alone at a rate that leaves it unread with probability `1 - c / m` in a window of one week.
-pub fn bounded_attention(given: &Given, answer: &Value, plan: Plan) -> Lived {
+pub fn bounded_attention(given: &Input, answer: &Value, plan: Plan) -> Observations {
     let count = |key: &str| given.get(key)?.count();
     let (reviewers, capacity, open) = (count("reviewers")?, count("capacity")?, count("open_items")?);
     let (detects, needed) = (given.get("detect")?.chance()?, count("vetoes_needed")?);
@@ -189,7 +189,7 @@ optimistic = {{ body = "reviewers", window = "7 days", objections = {{ seats = {
 
 /// Panels drawn from a population of which some say yes to everything and the others no: how often more than half, or anybody,
 /// was one of the former.
-pub fn sortition_panel(given: &Given, answer: &Value, plan: Plan) -> Lived {
+pub fn sortition_panel(given: &Input, answer: &Value, plan: Plan) -> Observations {
     let count = |key: &str| given.get(key)?.count();
     let (population, captured, panel) = (count("population")?, count("captured")?, count("panel")?);
     if panel == 0 || population > 500 || captured > population || panel > population {

@@ -1,7 +1,7 @@
 //! What the rows of a sweep say: of each point, and of each setting of the levers over all worlds.
 
 use crate::error::Error;
-use crate::folder::pooled::{self, Pooled};
+use crate::folder::pooled::{self, Decisiveness};
 use crate::folder::{Answer, Folder, LEVEL, RUNS, Rows, known, summary, table};
 use crate::plan::{Plan, Role};
 use crate::tables::{Settings, Values};
@@ -15,7 +15,7 @@ use std::collections::BTreeMap;
 const AT_ONCE: usize = 8;
 
 /// What a finished sweep says.
-pub struct Told {
+pub struct SweepSummary {
     /// Of each point, one answer per column of the plan.
     pub points: Vec<Vec<Answer>>,
     /// The points by settings of the levers.
@@ -30,9 +30,10 @@ pub struct Told {
 ///
 /// # Errors
 /// When the rows cannot be read.
-pub fn tell(plan: &Plan, rows: &Rows, order: &[u32], threads: &ThreadPool) -> Result<Told, Error> {
+pub fn tell(plan: &Plan, rows: &Rows, order: &[u32], threads: &ThreadPool) -> Result<SweepSummary, Error> {
     let columns = |places: &[usize]| -> Vec<(usize, &Column)> { places.iter().map(|&at| (at, &plan.columns[at])).collect() };
-    let mut pools: Vec<Pooled> = plan.points.iter().map(|point| Pooled::new(&point.scenario, columns(&point.places))).collect();
+    let mut pools: Vec<Decisiveness> =
+        plan.points.iter().map(|point| Decisiveness::new(&point.scenario, columns(&point.places))).collect();
     pooled::look(rows, &mut pools, |row| order[row] as usize)?;
     let spread = Spread::new(plan, order);
     let settings = settings(plan);
@@ -57,14 +58,14 @@ pub fn tell(plan: &Plan, rows: &Rows, order: &[u32], threads: &ThreadPool) -> Re
         }
     }
     let sights = plan.reported.iter().map(|column| reported[column].clone()).collect();
-    Ok(Told { points, settings, sights, undrawn: None })
+    Ok(SweepSummary { points, settings, sights, undrawn: None })
 }
 
 /// Reads what a finished folder says back. Cells read back as the numbers they were.
 ///
 /// # Errors
 /// When a table is not there or is none of the plan.
-pub fn read_back(folder: &Folder, plan: &Plan) -> Result<Told, Error> {
+pub fn read_back(folder: &Folder, plan: &Plan) -> Result<SweepSummary, Error> {
     let mut points: Vec<Vec<Answer>> = plan.points.iter().map(|_| Vec::with_capacity(plan.columns.len())).collect();
     let numbers: BTreeMap<&str, usize> = plan.points.iter().enumerate().map(|(at, point)| (point.id.as_str(), at)).collect();
     summary::each_answer(folder, 1 + plan.axes.len(), |point, answer| {
@@ -83,7 +84,7 @@ pub fn read_back(folder: &Folder, plan: &Plan) -> Result<Told, Error> {
         spread.sights(&settings, column, &answers, &by_point)
     };
     let sights = plan.reported.iter().zip(&columns).map(sights).collect();
-    Ok(Told { points, settings, sights, undrawn: None })
+    Ok(SweepSummary { points, settings, sights, undrawn: None })
 }
 
 /// The point of each row of `runs.csv`, and the reported columns.
@@ -163,7 +164,7 @@ impl<'p> Spread<'p> {
 
     /// What each setting of the levers says.
     fn sights(&self, settings: &Settings, column: usize, answers: &[Answer], by_point: &[f64]) -> Vec<Sight> {
-        let (metric, values) = (&self.plan.columns[column], Seen { spread: self, by_point });
+        let (metric, values) = (&self.plan.columns[column], PointColumn { spread: self, by_point });
         let kind = metric.unit.kind();
         let summary = |setting: usize| {
             let mut points = settings.points(setting).map(|(_, point)| point);
@@ -180,12 +181,12 @@ impl<'p> Spread<'p> {
 }
 
 /// A column that lies point by point.
-struct Seen<'s> {
+struct PointColumn<'s> {
     spread: &'s Spread<'s>,
     by_point: &'s [f64],
 }
 
-impl Values for Seen<'_> {
+impl Values for PointColumn<'_> {
     fn of(&self, point: usize) -> impl Iterator<Item = (u64, f64)> {
         let values = self.spread.of(point, self.by_point).iter();
         values.enumerate().filter(|(_, value)| !value.is_nan()).map(|(replicate, value)| (replicate as u64, *value))
