@@ -11,9 +11,9 @@
 //! what its row promises.
 
 use folkmoot::dice::{Dice, Key, Purpose, Stream};
-use folkmoot::discovery::{Cases, Criterion, Input, Patience, Search, Values, discover};
+use folkmoot::discovery::{Cases, Criterion, Input, InputValues, Patience, Search, discover};
 use folkmoot::experiment::sensitivity::sensitivity;
-use folkmoot::experiment::sweep::{Request, sweep};
+use folkmoot::experiment::sweep::{SweepRequest, sweep};
 use folkmoot::experiment::{How, Progress};
 use folkmoot::folder::{LEVEL, Manifest};
 use folkmoot::plan::{Instead, Plan, Shard, Way};
@@ -224,7 +224,7 @@ fn swept<T: Send>(seeds: u64, text: impl Fn(u64) -> String + Sync, read: impl Fn
         // Parts have no pictures, which would take most of the time; this one is the whole.
         let shard = Some(Shard { number: 0, of: 1 });
         let how = How::plainly("cargo bench --bench coverage", &out);
-        let request = Request { plan: &plan, shard, parts: None, how };
+        let request = SweepRequest { plan: &plan, shard, parts: None, how };
         sweep(&request, &AtomicBool::new(false), &mut |_: Progress| {}).expect("there is room for it");
         let mut manifest = Manifest::read(&out).ok().flatten().expect("a sweep leaves one");
         manifest.sweep.as_mut().expect("it is a sweep").shard = None;
@@ -421,7 +421,7 @@ fn boxes(seeds: u64) -> Vec<Row> {
     let mut all = studies[0].0.clone();
     for (cases, ..) in &studies[1..] {
         for (input, more) in all.inputs.iter_mut().zip(&cases.inputs) {
-            if let (Values::Numbers(numbers), Values::Numbers(more)) = (&mut input.values, &more.values) {
+            if let (InputValues::Numbers(numbers), InputValues::Numbers(more)) = (&mut input.values, &more.values) {
                 numbers.extend(more);
             }
         }
@@ -443,7 +443,7 @@ fn cases(folder: &Path) -> Cases {
     tables.points_of_rows().zip(values).for_each(|(point, value)| hits[point] += u64::from(value > Some(0.5)));
     let input = |axis: &Axis| match &axis.levels {
         Levels::Numbers(_, numbers) => {
-            Some(Input { name: axis.path.clone(), values: Values::Numbers(numbers.clone()), shown: 1.0 })
+            Some(Input { name: axis.path.clone(), values: InputValues::Numbers(numbers.clone()), shown: 1.0 })
         }
         Levels::Words(..) => None,
     };

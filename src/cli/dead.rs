@@ -4,7 +4,7 @@ use super::conducting::{self, STOP};
 use super::figures::behind;
 use super::scenario::Edit;
 use super::{Failure, talk};
-use crate::experiment::dead::{Answer, Baseline, Verdict, vary_all};
+use crate::experiment::dead::{Baseline, Liveness, Variation, vary_all};
 use serde_json::{Value, json};
 use std::path::Path;
 use std::process::ExitCode;
@@ -27,8 +27,8 @@ pub fn dead(path: &Path, edits: &[Edit], json: bool) -> Result<ExitCode, Failure
     talk::print(&if json { format!("{}\n", as_json(&scenario.name, &answers)) } else { in_words(&scenario.name, &answers) })
 }
 
-fn as_json(name: &str, answers: &[Answer]) -> Value {
-    let list = |wanted: fn(&Verdict) -> bool| -> Vec<Value> {
+fn as_json(name: &str, answers: &[Variation]) -> Value {
+    let list = |wanted: fn(&Liveness) -> bool| -> Vec<Value> {
         let listed = answers.iter().filter(|answer| wanted(&answer.verdict));
         listed
             .map(|answer| {
@@ -40,22 +40,22 @@ fn as_json(name: &str, answers: &[Answer]) -> Value {
     json!({
         "name": name,
         "replicates": REPLICATES,
-        "moved": list(|verdict| matches!(verdict, Verdict::Moved(_))).len(),
-        "dead": list(|verdict| *verdict == Verdict::Still),
-        "refused": list(|verdict| *verdict == Verdict::Refused),
-        "failed": list(|verdict| matches!(verdict, Verdict::Failed(_))),
+        "moved": list(|verdict| matches!(verdict, Liveness::Moved(_))).len(),
+        "dead": list(|verdict| *verdict == Liveness::Still),
+        "refused": list(|verdict| *verdict == Liveness::Refused),
+        "failed": list(|verdict| matches!(verdict, Liveness::Failed(_))),
     })
 }
 
-fn in_words(name: &str, answers: &[Answer]) -> String {
-    let moved = answers.iter().filter(|answer| matches!(answer.verdict, Verdict::Moved(_))).count();
+fn in_words(name: &str, answers: &[Variation]) -> String {
+    let moved = answers.iter().filter(|answer| matches!(answer.verdict, Liveness::Moved(_))).count();
     let (mut still, mut refused, mut failed) = (String::new(), String::new(), String::new());
-    for Answer { knob, tried, verdict } in answers {
+    for Variation { knob, tried, verdict } in answers {
         let (part, said) = match verdict {
-            Verdict::Moved(_) => continue,
-            Verdict::Still => (&mut still, format!("tried {}", tried.join(", "))),
-            Verdict::Refused => (&mut refused, format!("refused {}", knob.others.join(", "))),
-            Verdict::Failed(note) => (&mut failed, note.clone()),
+            Liveness::Moved(_) => continue,
+            Liveness::Still => (&mut still, format!("tried {}", tried.join(", "))),
+            Liveness::Refused => (&mut refused, format!("refused {}", knob.others.join(", "))),
+            Liveness::Failed(note) => (&mut failed, note.clone()),
         };
         *part += &format!("  {} = {}   {said}\n", knob.path, knob.found);
     }

@@ -2,7 +2,7 @@
 
 use super::conducting::FolderArgs;
 use super::{Failure, sweep};
-use crate::experiment::sweep::{Parts, Request};
+use crate::experiment::sweep::{Parts, SweepRequest};
 use crate::plan::{Instead, Plan};
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -45,6 +45,6 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let out = args.out.as_ref().unwrap_or(first);
     parts.refuse_as_place(out)?;
     let how = args.filling.how(parts.command(), out);
-    let request = Request { plan: &plan, shard: None, parts: Some(&parts), how };
+    let request = SweepRequest { plan: &plan, shard: None, parts: Some(&parts), how };
     sweep::conduct(&request, args.json, parts.command())
 }

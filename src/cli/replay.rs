@@ -5,7 +5,7 @@ use super::line::Line;
 use super::telling::{self, Narrow};
 use super::{Failure, talk, words};
 use crate::experiment::origin::{Origin, each_line};
-use crate::experiment::verify::{Again, Agreement, Difference, Row, header};
+use crate::experiment::verify::{Again, Agreement, Difference, RowCheck, header};
 use crate::folder::{Manifest, RUNS, SHARDS};
 use crate::runs::{Run, Status};
 use crate::scenario::Scenario;
@@ -76,14 +76,14 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
 }
 
 /// The row of the run, and the folder that holds it.
-fn find(args: &Args) -> Result<(PathBuf, Row), Failure> {
+fn find(args: &Args) -> Result<(PathBuf, RowCheck), Failure> {
     let hint = "the first cell of a row of runs.csv is its RUN_ID";
     let id = args.run_id.trim();
     if id.is_empty() || !id.chars().all(|digit| matches!(digit, '0'..='9' | 'a'..='f')) {
         return Err(Failure::wrong("RUN_ID", &format!("`{id}`"), "digits 0 to 9 and a to f", hint));
     }
     let folders = folders(args.folder.as_deref())?;
-    let mut found: Option<(PathBuf, Row)> = None;
+    let mut found: Option<(PathBuf, RowCheck)> = None;
     let (mut twice, mut torn) = (None, None);
     for folder in &folders {
         each_line(&folder.join(RUNS), &mut |line, text| {
@@ -93,7 +93,7 @@ fn find(args: &Args) -> Result<(PathBuf, Row), Failure> {
                     // The same run, in another folder.
                     (Some((_, row)), other) if run_id(&row.text) == other => {}
                     (Some((_, row)), Some(other)) => twice = run_id(&row.text).map(|one| [one.to_owned(), other.to_owned()]),
-                    (None, Some(_)) => found = Some((folder.clone(), Row { line, text: text.to_owned() })),
+                    (None, Some(_)) => found = Some((folder.clone(), RowCheck { line, text: text.to_owned() })),
                 }
             }
             twice.is_none() && torn.is_none()
@@ -144,7 +144,7 @@ fn below(folder: &Path) -> Vec<PathBuf> {
     found
 }
 
-fn in_words(args: &Args, origin: &Origin, row: &Row, made: &Run, found: &Agreement) -> String {
+fn in_words(args: &Args, origin: &Origin, row: &RowCheck, made: &Run, found: &Agreement) -> String {
     let id = row.text.get(..16).unwrap_or(&row.text);
     let point = &origin.layout.stems[made.point].point;
     let mut text = format!("{}, run {id}: replicate {} of point {point}\n", origin.manifest.name, made.replicate);
@@ -171,7 +171,7 @@ fn in_words(args: &Args, origin: &Origin, row: &Row, made: &Run, found: &Agreeme
     text + &format!("Its story: {}\n", story.0)
 }
 
-fn as_json(origin: &Origin, row: &Row, made: &Run, found: &Agreement) -> String {
+fn as_json(origin: &Origin, row: &RowCheck, made: &Run, found: &Agreement) -> String {
     let metrics = origin.plan.columns.iter().zip(&made.metrics).map(|(column, value)| (column.id.clone(), json!(value)));
     let axes = origin.axes(made.point).into_iter().map(|(path, value)| (path.to_owned(), json!(value)));
     let object = json!({

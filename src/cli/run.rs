@@ -5,7 +5,7 @@ use super::line::Line;
 use super::progress::Bar;
 use super::scenario::{self, Edit};
 use super::{EXIT_CODES, Failure, talk, words};
-use crate::experiment::{BESIDE, Conclusion, Request, conduct};
+use crate::experiment::{BESIDE, Conclusion, RunRequest, conduct};
 use crate::runs::Identity;
 use crate::scenario::{MOST_RUNS, Scenario};
 use std::path::{Path, PathBuf};
@@ -70,7 +70,7 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let out = args.out.clone().unwrap_or_else(|| Path::new("output").join(&scenario.name));
     let file_name = args.scenario.file_name().unwrap_or_default().to_string_lossy();
     let command = line(args, &file_name, &scenario, replicates).0;
-    let request = Request { scenario: &scenario, replicates, how: args.running.how(&command, &out) };
+    let request = RunRequest { scenario: &scenario, replicates, how: args.running.how(&command, &out) };
     conducting::begin();
     let beside = if scenario.without.is_empty() { 0 } else { replicates.min(BESIDE) };
     let mut bar = Bar::new(replicates + beside);

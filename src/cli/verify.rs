@@ -4,7 +4,7 @@ use super::conducting::{self, STOP};
 use super::progress::replay;
 use super::{Failure, talk};
 use crate::experiment::origin::Origin;
-use crate::experiment::verify::{Difference, Files, Request, Verdict, verify};
+use crate::experiment::verify::{Difference, Files, Verification, VerifyRequest, verify};
 use crate::runs::MODEL_VERSION;
 use serde_json::json;
 use std::path::PathBuf;
@@ -60,15 +60,15 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let origin = Origin::of(&args.folder)?;
     conducting::begin();
     let threads = conducting::threads(args.threads);
-    let request = Request { origin: &origin, sample: args.sample, seed: args.seed, threads };
+    let request = VerifyRequest { origin: &origin, sample: args.sample, seed: args.seed, threads };
     let verdict = verify(&request, &STOP)?.ok_or_else(conducting::gone)?;
     talk::print(&if args.json { as_json(&origin, &verdict) } else { in_words(&origin, &verdict, args.seed) })?;
     let good = verdict.files != Files::Changed && verdict.differing.is_empty();
     Ok(ExitCode::from(if good { 0 } else { 1 }))
 }
 
-fn as_json(origin: &Origin, verdict: &Verdict) -> String {
-    let Verdict { files, rows, sampled, left_out, differing } = verdict;
+fn as_json(origin: &Origin, verdict: &Verification) -> String {
+    let Verification { files, rows, sampled, left_out, differing } = verdict;
     let files = match files {
         Files::Same => "same",
         Files::Changed => "changed",
@@ -94,7 +94,7 @@ fn as_json(origin: &Origin, verdict: &Verdict) -> String {
     format!("{object}\n")
 }
 
-fn in_words(origin: &Origin, verdict: &Verdict, seed: u64) -> String {
+fn in_words(origin: &Origin, verdict: &Verification, seed: u64) -> String {
     let manifest = &origin.manifest;
     let mut text = format!("{}: `{}`, {}\n", origin.folder.display(), manifest.name, manifest.status.word());
     if !origin.same_version() {

@@ -158,7 +158,7 @@ fn interval(unit: Unit, summary: &Summary) -> String {
 
 /// The summary as one object.
 pub fn as_json(finished: &RunResults, scenario: &Scenario) -> String {
-    let object = Object {
+    let object = RunJson {
         scenario: &scenario.name,
         seed: in_json(scenario.seed),
         replicates: finished.runs.total(),
@@ -176,7 +176,7 @@ pub fn in_json(number: u64) -> Value {
 }
 
 #[derive(Serialize)]
-struct Object<'a, M> {
+struct RunJson<'a, M> {
     scenario: &'a str,
     seed: Value,
     replicates: u64,
@@ -237,7 +237,7 @@ pub fn with(mut object: Value, more: Value) -> Value {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::folder::Answer;
+    use crate::folder::Statistics;
     use crate::metrics::Columns;
 
     #[test]
@@ -246,7 +246,7 @@ mod tests {
         let told = |id: &str, runs: &[(&str, [f64; 4])]| {
             let finding = |(id, values): &(&str, [f64; 4])| {
                 let column = columns.all().find(|column| column.id == *id).expect("it is measured");
-                Answer::of(&mut values.clone(), column.unit.kind()).about(column)
+                Statistics::of(&mut values.clone(), column.unit.kind()).about(column)
             };
             cause(id, &runs.iter().map(finding).collect::<Vec<Finding>>())
         };

@@ -3,7 +3,7 @@
 
 use expect_test::{Expect, expect};
 use folkmoot::dice::{Dice, Key, Purpose};
-use folkmoot::experiment::{Conclusion, How, Progress, Request, conduct};
+use folkmoot::experiment::{Conclusion, How, Progress, RunRequest, conduct};
 use folkmoot::folder::Mode;
 use folkmoot::metrics::{self, Columns};
 use folkmoot::runs::Order;
@@ -291,7 +291,7 @@ fn conduct_until(place: &Place, out: &str, order: Order, replicates: u64, rows: 
     let (stop, out) = (AtomicBool::new(false), place.path(out));
     let command = format!("folkmoot run small.toml --seed 7 --replicates {replicates}");
     let how = How { threads: 3, order, mode: Mode::Resume, ..How::plainly(&command, &out) };
-    let request = Request { scenario: &scenario, replicates, how };
+    let request = RunRequest { scenario: &scenario, replicates, how };
     let mut seen = 0;
     let ended = conduct(&request, &stop, &mut |progress| {
         seen += u64::from(matches!(progress, Progress::New(_)));

@@ -3,21 +3,21 @@
 //! The numbers are those of EMA Workbench 2.5.3 (`Prim` with `mass_min=0.05`, `threshold=0.5`, `find_box`, its `peeling_trajectory`,
 //! `box_lims` and `qp`) on the same table, whose columns are made of whole numbers so that both have the same bits.
 
-use folkmoot::discovery::{Bounds, Cases, Input, Limit, Patience, Step, Values, restrictions, trajectory};
+use folkmoot::discovery::{Bounds, Cases, Input, InputValues, Limit, Patience, Step, restrictions, trajectory};
 use folkmoot::stats::Crossing;
 
 /// Rows of the table.
 const N: u64 = 500;
 
-fn fraction(factor: u64, modulus: u64) -> Values {
-    Values::Numbers((0..N).map(|row| (row * factor % modulus) as f64 / modulus as f64).collect())
+fn fraction(factor: u64, modulus: u64) -> InputValues {
+    InputValues::Numbers((0..N).map(|row| (row * factor % modulus) as f64 / modulus as f64).collect())
 }
 
 fn class(row: u64) -> usize {
     ((row * 13 % 7) % 3) as usize
 }
 
-fn input(name: &str, values: Values) -> Input {
+fn input(name: &str, values: InputValues) -> Input {
     Input { name: name.to_owned(), values, shown: 0.0 }
 }
 
@@ -26,7 +26,7 @@ fn input(name: &str, values: Values) -> Input {
 fn cases(others: Vec<Input>) -> Cases {
     let (a, b) = (fraction(7919, 10007), fraction(104_729, 10009));
     let hits = match (&a, &b) {
-        (Values::Numbers(a), Values::Numbers(b)) => (0..N)
+        (InputValues::Numbers(a), InputValues::Numbers(b)) => (0..N)
             .map(|row| {
                 let at = row as usize;
                 u64::from((a[at] < 0.37 && b[at] > 0.55 && class(row) != 2) || row % 17 == 0)
@@ -39,12 +39,12 @@ fn cases(others: Vec<Input>) -> Cases {
 }
 
 fn with_numbers() -> Cases {
-    let d = Values::Numbers((0..N).map(|row| (row * 31 % 5) as f64).collect());
+    let d = InputValues::Numbers((0..N).map(|row| (row * 31 % 5) as f64).collect());
     cases(vec![input("c", fraction(1_299_709, 10037)), input("d", d)])
 }
 
 fn with_words() -> Cases {
-    cases(vec![input("r", Values::Classes { n: 3, of: (0..N).map(class).collect() })])
+    cases(vec![input("r", InputValues::Classes { n: 3, of: (0..N).map(class).collect() })])
 }
 
 fn counts(steps: &[Step]) -> [Vec<u64>; 2] {

@@ -4,7 +4,7 @@
 //! other, until a metric moves: by a factor of two, or to the next option, in eight replicates under the same dice. What a
 //! scenario says is tried before what it could say besides.
 
-use folkmoot::experiment::dead::{Baseline, Verdict};
+use folkmoot::experiment::dead::{Baseline, Liveness};
 use folkmoot::scenario::{Knob, places};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -66,15 +66,15 @@ impl Found {
         knob.places.iter().any(|place| !self.moved.contains(place))
     }
 
-    fn note(&mut self, shown: &Shown, knob: &Knob, verdict: &Verdict) {
+    fn note(&mut self, shown: &Shown, knob: &Knob, verdict: &Liveness) {
         match verdict {
-            Verdict::Moved(_) => self.moved.extend(knob.places.iter().cloned()),
-            Verdict::Still => {
+            Liveness::Moved(_) => self.moved.extend(knob.places.iter().cloned()),
+            Liveness::Still => {
                 let tried = format!("{} in {}", knob.path, shown.name);
                 self.tried.extend(knob.places.last().map(|place| (place.clone(), tried)));
             }
-            Verdict::Refused => {}
-            Verdict::Failed(note) => panic!("{}: {} = {note}", shown.name, knob.path),
+            Liveness::Refused => {}
+            Liveness::Failed(note) => panic!("{}: {} = {note}", shown.name, knob.path),
         }
     }
 }
@@ -135,6 +135,6 @@ fn what_is_listed_as_without_effect_is_there_and_has_none() {
         let path = place.rsplit('.').next().unwrap_or(place).to_owned();
         let knob = Knob { path, found: String::new(), others: vec![(*other).to_owned()], places: Vec::new() };
         let verdict = shown.baseline.vary(&knob).verdict;
-        assert!(matches!(verdict, Verdict::Still | Verdict::Refused), "{place} moves something, and is listed because {why}");
+        assert!(matches!(verdict, Liveness::Still | Liveness::Refused), "{place} moves something, and is listed because {why}");
     }
 }

@@ -5,12 +5,12 @@ use super::finding::{HALF_A_DAY, Verdict, more_of_hundred, more_taken};
 use super::numbers::{money, of_hundred, span, time};
 use super::words::{DRAWN, quoted};
 use crate::cli::figures::once;
-use crate::experiment::brief::{Asker, Brief, Inquiry, Means, Row, Step, Switch, Trials};
-use crate::export::brief::{Answer, Question};
+use crate::experiment::brief::{Asker, Brief, Inquiry, Means, Reply, Row, Switch, Trials};
+use crate::export::brief::{Alternative, Doubt};
 use crate::story::words;
 
 /// A supposition with these answers in it, beside what was assumed if that is a number.
-fn suppose(when: &str, answers: &[&str], steps: &[Step]) -> String {
+fn suppose(when: &str, answers: &[&str], steps: &[Reply]) -> String {
     // One steals, and two steal.
     let when = if answers == ["one"] { when.replace(" steal", " steals") } else { when.to_owned() };
     let assumed = steps.iter().find(|step| step.assumed).and_then(|step| step.words.strip_suffix(" % (assumed)"));
@@ -21,9 +21,9 @@ fn suppose(when: &str, answers: &[&str], steps: &[Step]) -> String {
 /// A supposition with the answers in it that turn the choice: one, or the next on either side of what was assumed.
 ///
 /// * `steps`: those of the switch where what was assumed is to be told, too; none where a picture shows it.
-fn supposing(switch: &Switch, steps: &[Step]) -> String {
+fn supposing(switch: &Switch, steps: &[Reply]) -> String {
     let assumed = switch.steps.iter().position(|step| step.assumed).unwrap_or(0);
-    let turns = |step: &&Step| step.best == nearest(switch).best;
+    let turns = |step: &&Reply| step.best == nearest(switch).best;
     let (below, above) = (switch.steps[..assumed].iter().rfind(turns), switch.steps[assumed..].iter().find(turns));
     let answers: Vec<String> = below.into_iter().chain(above).map(|step| answer(switch, step)).collect();
     suppose(&switch.when, &answers.iter().map(String::as_str).collect::<Vec<&str>>(), steps)
@@ -35,8 +35,8 @@ pub fn supposing_least(switch: &Switch) -> String {
 }
 
 /// An answer that turns the choice; where one further off turns it back, nobody shall take it for a limit.
-fn answer(switch: &Switch, step: &Step) -> String {
-    let place = |is_it: &dyn Fn(&Step) -> bool| switch.steps.iter().position(is_it).unwrap_or(0);
+fn answer(switch: &Switch, step: &Reply) -> String {
+    let place = |is_it: &dyn Fn(&Reply) -> bool| switch.steps.iter().position(is_it).unwrap_or(0);
     let (assumed, here) = (place(&|step| step.assumed), place(&|other| std::ptr::eq(other, step)));
     let beyond = if here > assumed { &switch.steps[here..] } else { &switch.steps[..here] };
     let turns_back = beyond.iter().any(|further| further.best != step.best);
@@ -44,7 +44,7 @@ fn answer(switch: &Switch, step: &Step) -> String {
 }
 
 /// The answer next to the assumption that turns the choice.
-fn nearest(switch: &Switch) -> &Step {
+fn nearest(switch: &Switch) -> &Reply {
     &switch.steps[switch.nearest]
 }
 
@@ -143,7 +143,7 @@ fn nothing_saved(report: &Report) -> String {
         return String::new();
     }
     let little = trials.matters(Row::Taken);
-    let is_gone = |step: &&Step| {
+    let is_gone = |step: &&Reply| {
         let [own, other] = [choice.best, choice.next].map(|set| step.taken(set));
         step.best == choice.best && own.max(other) > little && (step.loses || (other - own).abs() <= little / 2.0)
     };
@@ -172,21 +172,21 @@ pub fn turned(names: &[String], brief: &Brief) -> String {
 }
 
 /// A question with its answers, and the choice at each.
-pub fn question(switch: &Switch, report: &Report) -> Question {
+pub fn question(switch: &Switch, report: &Report) -> Doubt {
     let (trials, best) = (&report.brief.trials, report.brief.choice.best);
     let other = nearest(switch).best;
-    let answer = |step: &Step| Answer {
+    let answer = |step: &Reply| Alternative {
         words: step.words.clone(),
         is_assumed: step.assumed,
         // What luck may have chosen as everything was assumed is no choice where nothing else speaks for it.
         best: Some(step.best).filter(|set| *set != best || Verdict::of(&report.brief).is_clear()),
         means: beside(trials, step, if step.best == best { other } else { best }, report.currency()),
     };
-    Question { ask: switch.ask.clone(), answers: switch.steps.iter().map(answer).collect() }
+    Doubt { ask: switch.ask.clone(), answers: switch.steps.iter().map(answer).collect() }
 }
 
 /// What the choice at a step has, and another has not.
-fn beside(trials: &Trials, step: &Step, other: usize, sign: &str) -> String {
+fn beside(trials: &Trials, step: &Reply, other: usize, sign: &str) -> String {
     let pair = [step.best, other].map(|set| &step.means[set]);
     let Some(row) = trials.better_in(pair) else { return "as good as the other".to_owned() };
     let [own, other] = pair.map(|means| match (row, means[row as usize]) {
@@ -290,7 +290,7 @@ pub fn decide(report: &Report) -> String {
 /// Whether the first rule set has a better answer than the second to any question that was varied.
 fn speaks_for(report: &Report, [one, other]: [usize; 2]) -> bool {
     let Brief { trials, asked, .. } = &report.brief;
-    let is_better = |step: &Step| !step.assumed && trials.better_in([&step.means[one], &step.means[other]]).is_some();
+    let is_better = |step: &Reply| !step.assumed && trials.better_in([&step.means[one], &step.means[other]]).is_some();
     asked.iter().any(|asked| asked.steps.iter().any(is_better))
 }
 

@@ -3,11 +3,11 @@
 use super::finding::Verdict;
 use super::numbers::{money, of_hundred, time};
 use crate::experiment::brief::{Brief, Row, Trials};
-use crate::export::brief::{Cell, Line, Tick};
+use crate::export::brief::{Aspect, Cell, Tick};
 use crate::stats::quantile;
 
 /// A row for everything that is compared.
-pub fn lines(brief: &Brief, sign: &str) -> Vec<Line> {
+pub fn lines(brief: &Brief, sign: &str) -> Vec<Aspect> {
     let trials = &brief.trials;
     let paid_in = (0..trials.sets()).map(|set| trials.paid_in(set));
     let (least, most) = paid_in.fold((f64::INFINITY, 0.0_f64), |(least, most), paid| (least.min(paid), most.max(paid)));
@@ -68,7 +68,7 @@ pub fn lines(brief: &Brief, sign: &str) -> Vec<Line> {
         // Who reads the same number is as good.
         let best: Vec<String> = cells.iter().filter(|cell| cell.tick == Tick::Best).map(|cell| cell.text.clone()).collect();
         cells.iter_mut().filter(|cell| best.contains(&cell.text)).for_each(|cell| cell.tick = Tick::Best);
-        Line { label: label.to_owned(), unit, leads: leads == Some(row), cells }
+        Aspect { label: label.to_owned(), unit, leads: leads == Some(row), cells }
     };
     shown.map(line).collect()
 }

@@ -17,7 +17,7 @@ use super::progress::over_versions;
 use super::scenario::{self, Edit};
 use super::variant::{self, Files, Variant};
 use super::{Failure, results, talk};
-use crate::experiment::brief::{Brief, Request, brief};
+use crate::experiment::brief::{Brief, BriefRequest, brief};
 use crate::export::brief::{MOST_SETS, html};
 use crate::folder::csv_table;
 use std::num::NonZeroUsize;
@@ -144,7 +144,7 @@ fn lived(variants: &[Variant], trials: u64, screened: u64, threads: Option<NonZe
     let scenarios: Vec<_> = variants.iter().map(|variant| variant.scenario.clone()).collect();
     let numbers = variants.iter().map(Variant::numbers).collect::<Result<Vec<_>, _>>()?;
     let (screened, threads) = (screened.min(trials), conducting::threads(threads));
-    let request = Request { scenarios: &scenarios, numbers: &numbers, trials, screened, threads };
+    let request = BriefRequest { scenarios: &scenarios, numbers: &numbers, trials, screened, threads };
     conducting::begin();
     over_versions(|seen| brief(&request, &STOP, seen))?.ok_or_else(conducting::gone)
 }

@@ -1,8 +1,8 @@
 //! What stands behind the page, for those who check it: every number with its interval, every assumption, and what a paper has to say.
 
 use super::Report;
-use crate::experiment::brief::{Inquiry, LEVEL, Row, Step, bounds};
-use crate::export::brief::Table;
+use crate::experiment::brief::{Inquiry, LEVEL, Reply, Row, bounds};
+use crate::export::brief::Appendix;
 use crate::folder::csv_table;
 use crate::stats::{proportion, quantile_interval, t_interval};
 
@@ -33,18 +33,18 @@ fn shown(row: Row, value: f64) -> String {
 }
 
 /// All tables of the page for researchers.
-pub fn tables(report: &Report) -> Vec<Table> {
+pub fn tables(report: &Report) -> Vec<Appendix> {
     let mut tables = vec![means(report), differences(report)];
     if !report.brief.asked.is_empty() {
         let mut rows = assumptions(&report.names, &report.brief.asked);
         let head = rows.remove(0);
-        tables.push(Table { title: "Every assumption, one at a time".to_owned(), head, rows });
+        tables.push(Appendix { title: "Every assumption, one at a time".to_owned(), head, rows });
     }
     tables.push(checklist(report));
     tables
 }
 
-fn means(report: &Report) -> Table {
+fn means(report: &Report) -> Appendix {
     let trials = &report.brief.trials;
     let cell = |set: usize, row: Row| {
         let mut values = trials.values(set, row);
@@ -66,14 +66,14 @@ fn means(report: &Report) -> Table {
         let cells = (0..trials.sets()).map(|set| cell(set, row));
         [format!("{name}: {metric}, {unit}")].into_iter().chain(cells).collect()
     };
-    Table {
+    Appendix {
         title: format!("Means over {} trials, of waits the middle trial; in brackets 95 % intervals", trials.n()),
         head: ["what is compared".to_owned()].into_iter().chain(report.names.clone()).collect(),
         rows: Row::ALL.map(line).to_vec(),
     }
 }
 
-fn differences(report: &Report) -> Table {
+fn differences(report: &Report) -> Appendix {
     let trials = &report.brief.trials;
     let best = report.brief.choice.best;
     let others: Vec<usize> = (0..trials.sets()).filter(|set| *set != best).collect();
@@ -83,7 +83,7 @@ fn differences(report: &Report) -> Table {
         format!("{} ({} to {})", shown(row, found.difference), shown(row, low), shown(row, high))
     };
     let line = |row: Row| [named(row)[0].to_owned()].into_iter().chain(others.iter().map(|&set| cell(set, row))).collect();
-    Table {
+    Appendix {
         title: format!("Less what \u{2018}{}\u{2019} has, trial by trial under the same dice", report.names[best]),
         head: ["what is compared".to_owned()].into_iter().chain(others.iter().map(|&set| report.names[set].clone())).collect(),
         rows: Row::ALL.map(line).to_vec(),
@@ -95,7 +95,7 @@ pub fn assumptions(names: &[String], asked: &[Inquiry]) -> Vec<Vec<String>> {
     let head = ["question", "answer", "best choice"].map(str::to_owned).into_iter();
     let columns = ["money stolen", "days of waiting"].map(|what| names.iter().map(move |name| format!("{what}: {name}")));
     let mut rows: Vec<Vec<String>> = vec![head.chain(columns.into_iter().flatten()).chain(["trials".to_owned()]).collect()];
-    let row = |question: &str, answer: &str, step: &Step| {
+    let row = |question: &str, answer: &str, step: &Reply| {
         let taken = (0..names.len()).map(|set| shown(Row::Taken, step.taken(set)));
         let wait = step.means.iter().map(|means| {
             let wait = means[Row::Wait as usize];
@@ -133,7 +133,7 @@ pub fn data(report: &Report) -> Vec<u8> {
 /// # Source
 /// Monks and others, "Strengthening the reporting of empirical simulation studies: Introducing the STRESS guidelines" (2019); Grimm and
 /// others, "The ODD Protocol for Describing Agent-Based and Other Simulation Models: A Second Update" (2020).
-fn checklist(report: &Report) -> Table {
+fn checklist(report: &Report) -> Appendix {
     let first = &report.variants[0].scenario;
     let days = |ticks| crate::story::words::length(first.clock, ticks);
     let groups: Vec<String> =
@@ -178,7 +178,7 @@ fn checklist(report: &Report) -> Table {
                 env!("CARGO_PKG_VERSION"), env!("CARGO_PKG_LICENSE")),
         ),
     ];
-    Table {
+    Appendix {
         title: "What a report of a simulation has to say".to_owned(),
         head: Vec::new(),
         rows: rows.map(|(item, text)| vec![item.to_owned(), text]).to_vec(),

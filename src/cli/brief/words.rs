@@ -7,8 +7,8 @@ use super::numbers::{money, of_hundred, span, thousands, time};
 use super::power::power;
 use super::sets::side_by_side;
 use super::{Report, researchers};
-use crate::experiment::brief::Change;
-use crate::export::brief::{Attempt, Page};
+use crate::experiment::brief::Remedy;
+use crate::export::brief::{Episode, Handout};
 use crate::scenario::Scenario;
 use crate::text::capital;
 
@@ -25,14 +25,14 @@ const MORE_OFTEN: f64 = 3.0;
 const OTHER_ATTACK: &str = "Not all face the same attack: this compares organisations, not only rules.";
 
 /// The whole page.
-pub fn page(report: &Report) -> Page {
+pub fn page(report: &Report) -> Handout {
     let Report { variants, names, brief, changes, researchers, again, .. } = report;
     let finding = Finding::of(report);
     let scenarios: Vec<&Scenario> = variants.iter().map(|variant| &variant.scenario).collect();
     let (common, is_same, sets) = side_by_side(&scenarios, names, changes);
     let first = scenarios[0];
     let days = first.clock.days(first.horizon);
-    Page {
+    Handout {
         finding: finding.title,
         price: if is_same { finding.price } else { format!("{} {OTHER_ATTACK}", finding.price).trim_start().to_owned() },
         condition: condition(report),
@@ -64,7 +64,7 @@ fn is_telling(attempt: &crate::experiment::brief::Attempt) -> bool {
 }
 
 /// The page in three lines, for the terminal.
-pub fn briefly(page: &Page) -> String {
+pub fn briefly(page: &Handout) -> String {
     let beside = format!("{} {}", page.price, page.condition);
     format!("{}\n{}", page.finding, beside.trim()).trim_end().to_owned() + "\n"
 }
@@ -73,7 +73,7 @@ pub fn quoted(name: &str) -> String {
     format!("\u{2018}{name}\u{2019}")
 }
 
-fn attempt(attempt: &crate::experiment::brief::Attempt, report: &Report) -> Attempt {
+fn attempt(attempt: &crate::experiment::brief::Attempt, report: &Report) -> Episode {
     let sign = report.currency();
     let longest = attempt.ends.iter().map(|end| end.days).fold(1.0, f64::max);
     let asks = |money: crate::units::Money| self::money(sign, money.major(), 0.02 * money.major());
@@ -91,7 +91,7 @@ fn attempt(attempt: &crate::experiment::brief::Attempt, report: &Report) -> Atte
         "0" => String::new(),
         n => format!(", {n} the other way round"),
     };
-    Attempt {
+    Episode {
         told: format!(
             "One of the {} asks for {}. Of this, {} would go into private pockets. Of 100 dishonest requests made under {}, {} end like this{}.",
             attempt.by,
@@ -116,7 +116,7 @@ fn unchanged(report: &Report) -> String {
 }
 
 /// The change of a rule that helps, with what it is worth and its price.
-fn change(change: &Change, report: &Report) -> String {
+fn change(change: &Remedy, report: &Report) -> String {
     let sign = report.currency();
     let taken = |[before, after]: [f64; 2]| [after, before].map(|taken| money(sign, taken, 0.05 * taken));
     let ([now, before], [then, otherwise]) = (taken(change.taken), taken(change.supposed));

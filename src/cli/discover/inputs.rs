@@ -1,7 +1,7 @@
 //! From tables to what is searched, and from limits back to words.
 
 use super::condition::Condition;
-use crate::discovery::{Bounds, Cases, Input, Limit, Values};
+use crate::discovery::{Bounds, Cases, Input, InputValues, Limit};
 use crate::tables::{Axis, Levels, Tables, scale};
 
 /// Distinct values up to which limits go by the values themselves.
@@ -33,8 +33,10 @@ pub fn searched(tables: &Tables, axes: &[usize], condition: &Condition, values: 
     let input = |&axis: &usize| {
         let axis = &tables.axes[axis];
         let values = match &axis.levels {
-            Levels::Numbers(_, numbers) => Values::Numbers(points.iter().map(|&point| numbers[point]).collect()),
-            Levels::Words(words, of) => Values::Classes { n: words.len(), of: points.iter().map(|&point| of[point]).collect() },
+            Levels::Numbers(_, numbers) => InputValues::Numbers(points.iter().map(|&point| numbers[point]).collect()),
+            Levels::Words(words, of) => {
+                InputValues::Classes { n: words.len(), of: points.iter().map(|&point| of[point]).collect() }
+            }
         };
         Input { name: axis.path.clone(), values, shown: if goes_by_values(axis) { 0.0 } else { scale(axis).0 } }
     };

@@ -13,7 +13,7 @@ use super::figures::{full, plain};
 use super::line::Line;
 use super::results::{self, axes, usual_folder};
 use super::{Failure, usual};
-use crate::discovery::{Criterion, Discovery, Growth, Node, Patience, Search, Tally, discover, tree};
+use crate::discovery::{CaseCount, Criterion, Discovery, Growth, Node, Patience, Search, discover, tree};
 use crate::metrics::Unit;
 use crate::scenario::{Scale, quantity};
 use crate::tables::Tables;
@@ -102,7 +102,7 @@ struct Report<'t> {
     found: &'t Discovery,
     tree: &'t Node,
     /// Everything that was searched or held back.
-    all: Tally,
+    all: CaseCount,
     /// Points that were held back.
     n_back: usize,
     /// The line that gives the same results, in pictures without the place of the folder.

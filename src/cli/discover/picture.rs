@@ -1,7 +1,7 @@
 //! What the picture of boxes is drawn from.
 
 use super::{Report, inputs};
-use crate::discovery::{FinalBox, Limit, Values};
+use crate::discovery::{FinalBox, InputValues, Limit};
 use crate::export::{Chart, Peel, Picture, Region, Side, Spot};
 use crate::tables::{Axis, Levels, scale};
 use crate::text::capital;
@@ -90,8 +90,8 @@ fn plane(report: &Report, at: usize) -> Option<([Side; 2], Vec<Spot>)> {
     let place = |input: usize, order: &[usize], point: usize| {
         let axis = &report.tables.axes[report.searched.axes[input]];
         match &cases.inputs[input].values {
-            Values::Numbers(numbers) => scale(axis).0 * numbers[point],
-            Values::Classes { of, .. } => order.iter().position(|class| *class == of[point]).unwrap_or(0) as f64,
+            InputValues::Numbers(numbers) => scale(axis).0 * numbers[point],
+            InputValues::Classes { of, .. } => order.iter().position(|class| *class == of[point]).unwrap_or(0) as f64,
         }
     };
     let spot = |point: usize| {

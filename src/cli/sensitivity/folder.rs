@@ -6,8 +6,8 @@ use crate::cli::results::{self, usual_folder};
 use crate::cli::{Failure, conducting, sweep, talk};
 use crate::experiment::How;
 use crate::experiment::estimates::sensitivity as table;
-use crate::experiment::sensitivity::{Answer, foresee, sensitivity};
-use crate::experiment::sweep::Request;
+use crate::experiment::sensitivity::{Sensitivity, foresee, sensitivity};
+use crate::experiment::sweep::SweepRequest;
 use crate::folder::{Mode, SENSITIVITY};
 use crate::plan::{Instead, Plan};
 use std::path::Path;
@@ -35,7 +35,7 @@ pub fn told(folder: &Path) -> Result<String, Failure> {
 }
 
 /// Answers, and leaves table and picture in the folder, each replaced whole, if it takes them; gives whether it did.
-fn left(folder: &Path, asked: &[String]) -> Result<(Answer, bool), Failure> {
+fn left(folder: &Path, asked: &[String]) -> Result<(Sensitivity, bool), Failure> {
     let answer = sensitivity(folder, asked)?;
     results::warn_of_changed(folder, &answer.swept.tables);
     // The picture does not say where the folder lies: the same bytes everywhere.
@@ -64,7 +64,7 @@ pub fn of_experiment(args: &Args) -> Result<ExitCode, Failure> {
     let command = sweep::line(&file, args.seed, args.replicates).0;
     let (threads, mode) = (conducting::threads(args.threads), if args.force { Mode::Force } else { Mode::Resume });
     let how = How { threads, mode, ..How::plainly(&command, &out) };
-    let request = Request { plan: &plan, shard: None, parts: None, how };
+    let request = SweepRequest { plan: &plan, shard: None, parts: None, how };
     let hint = if args.force { "the same command without `--force` goes on" } else { "the same command goes on" };
     let (finished, _) = sweep::to_end(&request, hint)?;
     let done = of_folder(args, &out)?;

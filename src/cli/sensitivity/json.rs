@@ -1,14 +1,14 @@
 //! What outcomes depend on, as one JSON object.
 
 use crate::cli::words::in_json;
-use crate::experiment::sensitivity::{Answer, Finding};
+use crate::experiment::sensitivity::{Dependence, Sensitivity};
 use crate::plan::Way;
 use crate::runs::MODEL_VERSION;
 use crate::stats::sensitivity::Estimate;
 use serde_json::{Value, json};
 
 /// The object, with a line end.
-pub fn object(answer: &Answer) -> String {
+pub fn object(answer: &Sensitivity) -> String {
     let design = match answer.way {
         Way::Walks(_) => "morris",
         Way::Blocks => "saltelli",
@@ -29,7 +29,7 @@ pub fn object(answer: &Answer) -> String {
     format!("{object}\n")
 }
 
-fn one(answer: &Answer, finding: &Finding) -> Value {
+fn one(answer: &Sensitivity, finding: &Dependence) -> Value {
     let path = |input: &usize| answer.inputs[*input].path.clone();
     let told: Vec<String> = finding.ranking.iter().filter(|input| finding.told(**input).is_some()).map(path).collect();
     let estimate = |estimate: &Estimate| {

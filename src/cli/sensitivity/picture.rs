@@ -2,7 +2,7 @@
 
 use super::words;
 use crate::cli::figures::{apart, behind, factor};
-use crate::experiment::sensitivity::{Answer, Finding};
+use crate::experiment::sensitivity::{Dependence, Sensitivity};
 use crate::export::{Beside, Chart, Influence, Picture, Ranking};
 use crate::metrics::name;
 use crate::plan::Way;
@@ -13,7 +13,7 @@ use crate::text::capital;
 const MOST: usize = 6;
 
 /// What it is drawn from; `again` is the line that gives it.
-pub fn of<'a>(answer: &'a Answer, again: &'a str) -> Picture<'a> {
+pub fn of<'a>(answer: &'a Sensitivity, again: &'a str) -> Picture<'a> {
     let drawn = &answer.findings[..answer.findings.len().min(MOST)];
     let more = answer.findings.len() - drawn.len();
     let more = if more > 0 { format!(" {more} more stand in sensitivity.csv.") } else { String::new() };
@@ -28,8 +28,8 @@ pub fn of<'a>(answer: &'a Answer, again: &'a str) -> Picture<'a> {
 }
 
 /// What the first outcome that depends on anything depends on most.
-fn title(answer: &Answer) -> String {
-    let told = |finding: &&Finding| finding.ranking.iter().any(|input| finding.told(*input).is_some());
+fn title(answer: &Sensitivity) -> String {
+    let told = |finding: &&Dependence| finding.ranking.iter().any(|input| finding.told(*input).is_some());
     let finding = answer.findings.iter().find(told).unwrap_or(&answer.findings[0]);
     let metric = capital(&name(&finding.metric.id));
     let most = finding.ranking.iter().find(|input| finding.told(**input).is_some());
@@ -39,7 +39,7 @@ fn title(answer: &Answer) -> String {
     )
 }
 
-fn outcome(answer: &Answer, finding: &Finding) -> (Ranking<Influence>, Option<Beside>) {
+fn outcome(answer: &Sensitivity, finding: &Dependence) -> (Ranking<Influence>, Option<Beside>) {
     let factor = factor(words::unit(answer, finding));
     let unit = behind(", ", apart(finding.unit()).trim());
     let dots = |measure: Measure, floor: Option<Measure>| {

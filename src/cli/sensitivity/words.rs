@@ -2,7 +2,7 @@
 
 use crate::cli::figures::{aligned, apart, behind, once, value};
 use crate::cli::finding::missing;
-use crate::experiment::sensitivity::{Answer, Finding};
+use crate::experiment::sensitivity::{Dependence, Sensitivity};
 use crate::metrics::Unit;
 use crate::plan::Way;
 use crate::stats::sensitivity::{Estimate, Measure};
@@ -12,7 +12,7 @@ use crate::story::words::list;
 const LISTED: usize = 30;
 
 /// The whole.
-pub fn in_words(answer: &Answer, again: &str) -> String {
+pub fn in_words(answer: &Sensitivity, again: &str) -> String {
     let mut text: String = answer.findings.iter().map(|finding| sentence(answer, finding)).collect();
     warnings(answer, &answer.findings).iter().for_each(|warning| text += &format!("warning: {warning}\n"));
     text += &format!("\n{}\n\n{} In brackets: 95 % intervals.\n", answer.swept.tables.about.question, rests_on(answer));
@@ -25,7 +25,7 @@ pub fn in_words(answer: &Answer, again: &str) -> String {
 }
 
 /// The answer in one line.
-pub fn sentence(answer: &Answer, finding: &Finding) -> String {
+pub fn sentence(answer: &Sensitivity, finding: &Dependence) -> String {
     let told: Vec<(usize, &Estimate)> = finding.ranking.iter().filter_map(|&input| Some((input, finding.told(input)?))).collect();
     let (n, id, at) = (answer.inputs.len(), &finding.metric.id, place(finding));
     let Some((first, estimate)) = told.first() else {
@@ -53,30 +53,30 @@ pub fn sentence(answer: &Answer, finding: &Finding) -> String {
 }
 
 /// The setting of the axes that stay.
-fn place(finding: &Finding) -> String {
+fn place(finding: &Dependence) -> String {
     if finding.at.is_empty() { String::new() } else { format!(", where {},", finding.at) }
 }
 
 /// An input, with those that move together with it.
-fn name(answer: &Answer, finding: &Finding, input: usize) -> String {
+fn name(answer: &Sensitivity, finding: &Dependence, input: usize) -> String {
     let fellows: Vec<&str> = finding.fellows(input).map(|other| answer.inputs[other].short.as_str()).collect();
     let with = if fellows.is_empty() { String::new() } else { format!(" with {}", fellows.join(" and ")) };
     answer.inputs[input].short.clone() + &with
 }
 
 /// How many walks, samples or points have values, where not all do.
-fn part(answer: &Answer, n: Option<usize>) -> String {
+fn part(answer: &Sensitivity, n: Option<usize>) -> String {
     let (all, what) = answer.size;
     n.filter(|n| *n < all).map_or_else(String::new, |n| format!(" in {n} of {all} {what}"))
 }
 
 /// What the numbers of findings do not show, each said once.
-pub fn warnings(answer: &Answer, findings: &[Finding]) -> Vec<String> {
+pub fn warnings(answer: &Sensitivity, findings: &[Dependence]) -> Vec<String> {
     once(findings.iter().flat_map(|finding| of_finding(answer, finding)))
 }
 
 /// What the numbers of a finding do not show.
-pub fn of_finding(answer: &Answer, finding: &Finding) -> Vec<String> {
+pub fn of_finding(answer: &Sensitivity, finding: &Dependence) -> Vec<String> {
     let together = |group: &Vec<usize>| {
         let names: Vec<String> = group.iter().map(|&input| answer.inputs[input].short.clone()).collect();
         let mind = "what each of them does cannot be told apart, and the rank correlation of one is that of all";
@@ -93,7 +93,7 @@ pub fn of_finding(answer: &Answer, finding: &Finding) -> Vec<String> {
 }
 
 /// What tells an input from chance.
-fn amount(finding: &Finding, estimate: &Estimate) -> String {
+fn amount(finding: &Dependence, estimate: &Estimate) -> String {
     let unit = finding.unit();
     match estimate.measure {
         Measure::MuStar => format!("{}{} over its range{}", value(unit, estimate.value), apart(unit), interval(unit, estimate)),
@@ -111,7 +111,7 @@ fn interval(unit: Unit, estimate: &Estimate) -> String {
 }
 
 /// The method, and how many rows.
-pub fn rests_on(answer: &Answer) -> String {
+pub fn rests_on(answer: &Sensitivity) -> String {
     let (k, runs) = (answer.inputs.len(), answer.swept.manifest.runs.total());
     let lots = answer.findings.iter().filter(|finding| finding.metric.id == answer.findings[0].metric.id).count();
     let (method, of) = match &answer.way {
@@ -135,7 +135,7 @@ pub fn shown(way: &Way) -> &'static [(Measure, &'static str)] {
 }
 
 /// What estimates are in.
-pub fn unit(answer: &Answer, finding: &Finding) -> Unit {
+pub fn unit(answer: &Sensitivity, finding: &Dependence) -> Unit {
     match answer.way {
         Way::Walks(_) => finding.unit(),
         Way::Blocks => Unit::Share,
@@ -143,7 +143,7 @@ pub fn unit(answer: &Answer, finding: &Finding) -> Unit {
     }
 }
 
-fn table(answer: &Answer, finding: &Finding) -> String {
+fn table(answer: &Sensitivity, finding: &Dependence) -> String {
     let unit = unit(answer, finding);
     let what = match answer.way {
         Way::Walks(_) => format!(
@@ -183,7 +183,7 @@ fn table(answer: &Answer, finding: &Finding) -> String {
 }
 
 /// What the dice make of it.
-fn dice(finding: &Finding) -> String {
+fn dice(finding: &Dependence) -> String {
     let share = |measure| {
         finding.of(None, measure).map(|estimate| value(Unit::Share, estimate.value) + " %" + &interval(Unit::Share, estimate))
     };

@@ -16,7 +16,7 @@ pub fn object(plan: &Plan, finished: &SweepResults) -> String {
             plan.columns.iter().zip(answers).map(|(column, answer)| (&column.id, numbers(answer.summary.as_ref())))
         }),
     });
-    let object = Object {
+    let object = SweepJson {
         experiment: &plan.name,
         scenario: &plan.base.name,
         seed: in_json(plan.base.seed),
@@ -34,7 +34,7 @@ fn value(text: &str) -> Option<serde_json::Value> {
 }
 
 #[derive(Serialize)]
-struct Object<'a, P> {
+struct SweepJson<'a, P> {
     experiment: &'a str,
     scenario: &'a str,
     seed: serde_json::Value,

@@ -49,7 +49,7 @@ use super::conducting::{self, STOP, WorkArgs};
 use super::line::Line;
 use super::progress::Bar;
 use super::{EXIT_CODES, Failure, talk};
-use crate::experiment::sweep::{self, Request, SweepResults};
+use crate::experiment::sweep::{self, SweepRequest, SweepResults};
 use crate::experiment::{Conclusion, How};
 use crate::folder::{Mode, SHARDS};
 use crate::plan::{Instead, Plan, Shard};
@@ -183,14 +183,14 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let how = args.running.how(&command, &out);
     // A part that was lost is run again by the same line.
     let mode = if args.shard.is_some() && how.mode == Mode::Fresh { Mode::Resume } else { how.mode };
-    let request = Request { plan: &plan, shard: args.shard, parts: None, how: How { mode, ..how } };
+    let request = SweepRequest { plan: &plan, shard: args.shard, parts: None, how: How { mode, ..how } };
     let typed = args.experiment.to_string_lossy();
     let again = line(&typed, args.seed, args.replicates).out(args.out.as_deref()).0;
     conduct(&request, args.json, &again)
 }
 
 /// Runs a request to its end and tells of it; `again` is the line to paste.
-pub fn conduct(request: &Request, json: bool, again: &str) -> Result<ExitCode, Failure> {
+pub fn conduct(request: &SweepRequest, json: bool, again: &str) -> Result<ExitCode, Failure> {
     if request.how.raw && request.plan.dated.is_empty() {
         let hint = "say `report_every = \"30 days\"` at the top of the experiment, or leave `--series` out";
         return Err(Failure::wrong("--series raw", "an experiment without reporting dates", "one with `report_every`", hint));
@@ -213,7 +213,7 @@ pub fn conduct(request: &Request, json: bool, again: &str) -> Result<ExitCode, F
 
 /// Runs a request to its end with a bar, and tells what became of failed runs. Gives whether all had been there before;
 /// `hint` says how it goes on after an interruption.
-pub fn to_end(request: &Request, hint: &str) -> Result<(SweepResults, bool), Failure> {
+pub fn to_end(request: &SweepRequest, hint: &str) -> Result<(SweepResults, bool), Failure> {
     conducting::begin();
     let plan = request.plan;
     let mut bar = Bar::new(plan.runs(request.shard));

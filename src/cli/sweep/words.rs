@@ -5,7 +5,7 @@ use crate::cli::finding::{Evidence, can_be_told, lines};
 use crate::experiment::sweep::SweepResults;
 use crate::export::survey::shown_settings;
 use crate::export::sweep::SweepSummary;
-use crate::folder::Answer;
+use crate::folder::Statistics;
 use crate::metrics::{Better, Column, Unit};
 use crate::plan::{Plan, Point};
 use crate::scenario::shown;
@@ -51,9 +51,10 @@ fn findings(plan: &Plan, told: &SweepSummary) -> String {
 
 /// Runs of a setting: those with a value in a column, and those with one in any, which are all that did not fail.
 fn runs(told: &SweepSummary, setting: usize, column: usize) -> [usize; 2] {
-    let n = |answer: &Answer| answer.summary.map_or(0, |summary| summary.n);
-    let of =
-        |count: &dyn Fn(&Vec<Answer>) -> usize| told.settings.points(setting).map(|(_, point)| count(&told.points[point])).sum();
+    let n = |answer: &Statistics| answer.summary.map_or(0, |summary| summary.n);
+    let of = |count: &dyn Fn(&Vec<Statistics>) -> usize| {
+        told.settings.points(setting).map(|(_, point)| count(&told.points[point])).sum()
+    };
     [of(&|answers| n(&answers[column])), of(&|answers| answers.iter().map(n).max().unwrap_or(0))]
 }
 

@@ -1,6 +1,6 @@
 //! A box: limits of inputs, and which points lie within them.
 
-use super::cases::{Cases, Values};
+use super::cases::{Cases, InputValues};
 
 /// The limit of one input.
 #[derive(Clone, Debug, PartialEq)]
@@ -54,7 +54,7 @@ impl Bounds {
     /// The same with ends that people can read: of the numbers that divide the points alike the one with the fewest digits.
     pub fn rounded(&self, cases: &Cases) -> Bounds {
         let limit = |at: usize| match (&self.0[at], &cases.inputs[at].values) {
-            (Limit::Between { low, high }, Values::Numbers(numbers)) if cases.inputs[at].shown > 0.0 => {
+            (Limit::Between { low, high }, InputValues::Numbers(numbers)) if cases.inputs[at].shown > 0.0 => {
                 let round = |end: Option<f64>| end.map(|end| rounded(end, numbers, cases.inputs[at].shown));
                 Limit::Between { low: round(*low), high: round(*high) }
             }
@@ -65,14 +65,14 @@ impl Bounds {
 }
 
 impl Limit {
-    fn holds(&self, values: &Values, point: usize) -> bool {
+    fn holds(&self, values: &InputValues, point: usize) -> bool {
         match (self, values) {
             (Limit::Free, _) => true,
-            (Limit::Between { low, high }, Values::Numbers(numbers)) => {
+            (Limit::Between { low, high }, InputValues::Numbers(numbers)) => {
                 low.is_none_or(|low| numbers[point] >= low) && high.is_none_or(|high| numbers[point] <= high)
             }
-            (Limit::Among(wanted), Values::Classes { of, .. }) => wanted[of[point]],
-            (Limit::Between { .. }, Values::Classes { .. }) | (Limit::Among(_), Values::Numbers(_)) => false,
+            (Limit::Among(wanted), InputValues::Classes { of, .. }) => wanted[of[point]],
+            (Limit::Between { .. }, InputValues::Classes { .. }) | (Limit::Among(_), InputValues::Numbers(_)) => false,
         }
     }
 
@@ -114,8 +114,8 @@ mod tests {
     use crate::discovery::Input;
 
     fn cases() -> Cases {
-        let a = Input { name: "a".to_owned(), values: Values::Numbers(vec![0.11, 0.187, 0.2143, 0.5]), shown: 100.0 };
-        let b = Input { name: "b".to_owned(), values: Values::Classes { n: 3, of: vec![0, 1, 2, 0] }, shown: 1.0 };
+        let a = Input { name: "a".to_owned(), values: InputValues::Numbers(vec![0.11, 0.187, 0.2143, 0.5]), shown: 100.0 };
+        let b = Input { name: "b".to_owned(), values: InputValues::Classes { n: 3, of: vec![0, 1, 2, 0] }, shown: 1.0 };
         Cases { inputs: vec![a, b], runs: vec![1; 4], hits: vec![0; 4], crossing: folkmoot_base::stats::Crossing::default() }
     }
 

@@ -7,7 +7,7 @@ use std::ops::Add;
 
 /// The values of an input, one per point.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Values {
+pub enum InputValues {
     /// Numbers that can be cut off at an end; all finite.
     Numbers(Vec<f64>),
     /// Classes without an order, numbered from 0 to `n - 1`.
@@ -25,7 +25,7 @@ pub struct Input {
     /// What it is called.
     pub name: String,
     /// Its values.
-    pub values: Values,
+    pub values: InputValues,
     /// What people multiply its numbers by when they write them; limits get few digits on that scale. 0 keeps limits half way
     /// between two values, for inputs of few levels.
     pub shown: f64,
@@ -46,7 +46,7 @@ pub struct Cases {
 
 /// Runs of some points together.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Tally {
+pub struct CaseCount {
     /// Points.
     pub points: usize,
     /// Runs.
@@ -55,15 +55,15 @@ pub struct Tally {
     pub hits: u64,
 }
 
-impl Add for Tally {
-    type Output = Tally;
+impl Add for CaseCount {
+    type Output = CaseCount;
 
-    fn add(self, other: Tally) -> Tally {
-        Tally { points: self.points + other.points, runs: self.runs + other.runs, hits: self.hits + other.hits }
+    fn add(self, other: CaseCount) -> CaseCount {
+        CaseCount { points: self.points + other.points, runs: self.runs + other.runs, hits: self.hits + other.hits }
     }
 }
 
-impl Tally {
+impl CaseCount {
     /// The share of runs that are cases; `None` without runs.
     pub fn density(self) -> Option<f64> {
         (self.runs > 0).then(|| self.hits as f64 / self.runs as f64)
@@ -87,13 +87,13 @@ impl Cases {
     }
 
     /// Counts the points that are asked for.
-    pub fn tally(&self, wanted: impl Fn(usize) -> bool) -> Tally {
-        (0..self.len()).filter(|&point| wanted(point)).map(|point| self.of(point)).fold(Tally::default(), Tally::add)
+    pub fn tally(&self, wanted: impl Fn(usize) -> bool) -> CaseCount {
+        (0..self.len()).filter(|&point| wanted(point)).map(|point| self.of(point)).fold(CaseCount::default(), CaseCount::add)
     }
 
     /// A single point.
-    pub(super) fn of(&self, point: usize) -> Tally {
-        Tally { points: 1, runs: self.runs[point], hits: self.hits[point] }
+    pub(super) fn of(&self, point: usize) -> CaseCount {
+        CaseCount { points: 1, runs: self.runs[point], hits: self.hits[point] }
     }
 
     /// Some of the points in random order, by their place among them; those that share their luck stay together.
@@ -130,7 +130,7 @@ pub(super) mod tests {
         };
         let (a, b, noise, luck) = (column("a"), column("b"), column("noise"), column("luck"));
         let hits = (0..n).map(|point| u64::from(luck[point] < chance(a[point], b[point]))).collect();
-        let input = |(name, numbers)| Input { name: String::from(name), values: Values::Numbers(numbers), shown: 1.0 };
+        let input = |(name, numbers)| Input { name: String::from(name), values: InputValues::Numbers(numbers), shown: 1.0 };
         Cases {
             inputs: [("a", a), ("b", b), ("noise", noise)].map(input).into(),
             runs: vec![1; n],

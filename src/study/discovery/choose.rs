@@ -33,11 +33,11 @@ pub fn excess(step: &Step, whole: &Step) -> f64 {
 
 #[cfg(test)]
 mod tests {
-    use super::super::{Bounds, Tally};
+    use super::super::{Bounds, CaseCount};
     use super::*;
 
     fn step(coverage: f64, density: f64) -> Step {
-        Step { bounds: Bounds(Vec::new()), tally: Tally::default(), coverage, density, mass: 0.5 }
+        Step { bounds: Bounds(Vec::new()), tally: CaseCount::default(), coverage, density, mass: 0.5 }
     }
 
     #[test]

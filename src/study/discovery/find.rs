@@ -1,9 +1,9 @@
 //! The whole search: points held back, boxes one after the other, each chosen, pruned and put to the proof.
 
 use super::bounds::Bounds;
-use super::cases::{Cases, Tally};
+use super::cases::{CaseCount, Cases};
 use super::choose::{Criterion, choose};
-use super::order::Order;
+use super::order::Ranks;
 use super::proof::{Restriction, order_of, restrictions, search_p};
 use super::trajectory::{Patience, Step, Whole, walk};
 use folkmoot_base::dice::Dice;
@@ -55,13 +55,13 @@ pub struct FinalBox {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Holdout {
     /// All of them; for later boxes those that lie in none before.
-    pub all: Tally,
+    pub all: CaseCount,
     /// Those inside.
-    pub inside: Tally,
+    pub inside: CaseCount,
     /// Numbers of those inside.
     pub points: Vec<usize>,
     /// Those inside each box on the way.
-    pub steps: Vec<Tally>,
+    pub steps: Vec<CaseCount>,
 }
 
 impl Holdout {
@@ -92,7 +92,7 @@ impl Holdout {
 
 /// A search that gave no box.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Ending {
+pub struct DeadEnd {
     /// The boxes on its way.
     pub steps: Vec<Step>,
     /// How probable it is to find a box that stands out as much where nothing depends on the inputs.
@@ -107,7 +107,7 @@ pub struct Discovery {
     /// Boxes, the first first.
     pub boxes: Vec<FinalBox>,
     /// The search that ended it; `None` if as many boxes as wanted were found, or no case is left.
-    pub last: Option<Ending>,
+    pub last: Option<DeadEnd>,
     /// Whether a point was searched; the others were held back.
     pub searched: Vec<bool>,
 }
@@ -115,7 +115,7 @@ pub struct Discovery {
 /// Searches for boxes; each search leaves out the points of the boxes before.
 pub fn discover(cases: &Cases, search: Search) -> Discovery {
     let searched = split(cases, search);
-    let order = Order::of(cases);
+    let order = Ranks::of(cases);
     let mut found = Discovery { boxes: Vec::new(), last: None, searched: searched.clone() };
     let (mut open, mut back) = (searched, found.searched.iter().map(|searched| !searched).collect::<Vec<bool>>());
     let everywhere = cases.tally(|point| open[point]).mean();
@@ -126,7 +126,7 @@ pub fn discover(cases: &Cases, search: Search) -> Discovery {
         let one = (p <= search.level).then(|| one(cases, &open, (&steps, p), &back, Search { seed, ..search })).flatten();
         let thin = one.as_ref().is_some_and(|one| one.step.density <= everywhere);
         let Some(one) = one.filter(|_| !thin) else {
-            found.last = Some(Ending { steps, p, thin });
+            found.last = Some(DeadEnd { steps, p, thin });
             break;
         };
         for point in 0..cases.len() {
@@ -185,7 +185,7 @@ fn split(cases: &Cases, search: Search) -> Vec<bool> {
 #[cfg(test)]
 mod tests {
     use super::super::cases::tests::planted;
-    use super::super::{Input, Limit, Values};
+    use super::super::{Input, InputValues, Limit};
     use super::*;
     use folkmoot_base::dice::{Key, Purpose};
     use folkmoot_base::stats::Crossing;
@@ -238,7 +238,7 @@ mod tests {
         for chance in [0.0, 2.0] {
             assert!(discover(&planted(60, |_, _| chance), SEARCH).boxes.is_empty());
         }
-        let constant = Input { name: "constant".to_owned(), values: Values::Numbers(vec![1.0; 60]), shown: 1.0 };
+        let constant = Input { name: "constant".to_owned(), values: InputValues::Numbers(vec![1.0; 60]), shown: 1.0 };
         let cases = Cases {
             inputs: vec![constant],
             runs: vec![1; 60],

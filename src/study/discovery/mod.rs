@@ -28,9 +28,9 @@ mod trajectory;
 mod tree;
 
 pub use bounds::{Bounds, Limit};
-pub use cases::{Cases, Input, Tally, Values};
+pub use cases::{CaseCount, Cases, Input, InputValues};
 pub use choose::Criterion;
-pub use find::{Discovery, Ending, FinalBox, Holdout, Search, discover};
+pub use find::{DeadEnd, Discovery, FinalBox, Holdout, Search, discover};
 pub use proof::{Restriction, SEARCHES, restrictions};
 pub use trajectory::{Patience, Step, trajectory};
 pub use tree::{Growth, Node, Parting, tree};

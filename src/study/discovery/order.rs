@@ -1,33 +1,33 @@
 //! Numbers of an input in order, with the runs that stand behind each: quantiles of runs without writing any run out.
 
-use super::cases::{Cases, Tally, Values};
+use super::cases::{CaseCount, Cases, InputValues};
 
 /// By input the points from the smallest number to the largest; empty for classes.
-pub struct Order(Vec<Vec<usize>>);
+pub struct Ranks(Vec<Vec<usize>>);
 
-impl Order {
+impl Ranks {
     /// Sorts the points of each input once.
-    pub fn of(cases: &Cases) -> Order {
-        let sorted = |values: &Values| match values {
-            Values::Numbers(numbers) => {
+    pub fn of(cases: &Cases) -> Ranks {
+        let sorted = |values: &InputValues| match values {
+            InputValues::Numbers(numbers) => {
                 let mut order: Vec<usize> = (0..numbers.len()).collect();
                 order.sort_by(|&a, &b| numbers[a].total_cmp(&numbers[b]).then(a.cmp(&b)));
                 order
             }
-            Values::Classes { .. } => Vec::new(),
+            InputValues::Classes { .. } => Vec::new(),
         };
-        Order(cases.inputs.iter().map(|input| sorted(&input.values)).collect())
+        Ranks(cases.inputs.iter().map(|input| sorted(&input.values)).collect())
     }
 
     /// Distinct numbers of an input at some points, from the smallest, each with its runs and hits.
-    pub fn groups(&self, cases: &Cases, input: usize, wanted: impl Fn(usize) -> bool) -> Vec<Group> {
-        let Values::Numbers(numbers) = &cases.inputs[input].values else { return Vec::new() };
-        let mut groups: Vec<Group> = Vec::new();
+    pub fn groups(&self, cases: &Cases, input: usize, wanted: impl Fn(usize) -> bool) -> Vec<Tie> {
+        let InputValues::Numbers(numbers) = &cases.inputs[input].values else { return Vec::new() };
+        let mut groups: Vec<Tie> = Vec::new();
         for &point in self.0[input].iter().filter(|&&point| wanted(point)) {
             let (value, tally) = (numbers[point], cases.of(point));
             match groups.last_mut() {
                 Some(last) if last.value >= value => last.tally = last.tally + tally,
-                _ => groups.push(Group { value, tally }),
+                _ => groups.push(Tie { value, tally }),
             }
         }
         groups
@@ -36,11 +36,11 @@ impl Order {
 
 /// Points with the same number.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Group {
+pub struct Tie {
     /// The number.
     pub value: f64,
     /// Their runs.
-    pub tally: Tally,
+    pub tally: CaseCount,
 }
 
 /// Where a share of the runs is cut off at the lower end: half way between two neighbours, never within equal numbers; the number
@@ -48,7 +48,7 @@ pub struct Group {
 ///
 /// # Source
 /// `get_quantile` of EMA Workbench and of sdtoolkit, on runs written out one by one.
-pub fn cut_below(groups: &[Group], share: f64) -> Option<f64> {
+pub fn cut_below(groups: &[Tie], share: f64) -> Option<f64> {
     let place = (total(groups)? - 1) as f64 * share;
     let (low, high) = (group_at(groups, place.floor() as u64), group_at(groups, place.ceil() as u64));
     let high = if low == high { (high + 1).min(groups.len() - 1) } else { high };
@@ -56,21 +56,21 @@ pub fn cut_below(groups: &[Group], share: f64) -> Option<f64> {
 }
 
 /// The same at the upper end.
-pub fn cut_above(groups: &[Group], share: f64) -> Option<f64> {
+pub fn cut_above(groups: &[Tie], share: f64) -> Option<f64> {
     let place = (total(groups)? - 1) as f64 * (1.0 - share);
     let (low, high) = (group_at(groups, place.floor() as u64), group_at(groups, place.ceil() as u64));
     let low = if low == high { low.saturating_sub(1) } else { low };
     Some((groups[low].value + groups[high].value) / 2.0)
 }
 
-fn total(groups: &[Group]) -> Option<u64> {
+fn total(groups: &[Tie]) -> Option<u64> {
     Some(groups.iter().map(|group| group.tally.runs).sum()).filter(|runs| *runs > 0)
 }
 
 /// The group of the run at a place, from 0.
-fn group_at(groups: &[Group], place: u64) -> usize {
+fn group_at(groups: &[Tie], place: u64) -> usize {
     let mut before = 0;
-    let holds = |group: &Group| {
+    let holds = |group: &Tie| {
         before += group.tally.runs;
         place < before
     };
@@ -81,8 +81,8 @@ fn group_at(groups: &[Group], place: u64) -> usize {
 mod tests {
     use super::*;
 
-    fn groups(values: &[(f64, u64)]) -> Vec<Group> {
-        values.iter().map(|&(value, runs)| Group { value, tally: Tally { runs, ..Tally::default() } }).collect()
+    fn groups(values: &[(f64, u64)]) -> Vec<Tie> {
+        values.iter().map(|&(value, runs)| Tie { value, tally: CaseCount { runs, ..CaseCount::default() } }).collect()
     }
 
     #[test]

@@ -1,36 +1,36 @@
 //! One step: every way to take a little off a box, or to put a little back.
 
 use super::bounds::{Bounds, Limit};
-use super::cases::{Cases, Tally, Values};
-use super::order::{Group, Order, cut_above, cut_below};
+use super::cases::{CaseCount, Cases, InputValues};
+use super::order::{Ranks, Tie, cut_above, cut_below};
 
 /// A box that may come next.
 pub struct Candidate {
     /// Its limits.
     pub bounds: Bounds,
     /// Runs inside, and how many of them are cases.
-    pub tally: Tally,
+    pub tally: CaseCount,
 }
 
 /// All that a step looks at.
-pub struct Ground<'c> {
+pub struct Context<'c> {
     /// The points.
     pub cases: &'c Cases,
     /// Their numbers in order.
-    pub order: &'c Order,
+    pub order: &'c Ranks,
     /// Which points are searched.
     pub open: &'c [bool],
     /// The share of runs that one step takes off or puts back.
     pub share: f64,
 }
 
-impl Ground<'_> {
+impl Context<'_> {
     /// Boxes with a little less at one end of one input, or without one class.
     pub fn peels(&self, bounds: &Bounds, inside: &[bool]) -> Vec<Candidate> {
         let mut all = Vec::new();
         for (at, input) in self.cases.inputs.iter().enumerate() {
             match &input.values {
-                Values::Numbers(_) => {
+                InputValues::Numbers(_) => {
                     let groups = self.order.groups(self.cases, at, |point| inside[point]);
                     let (low, high) = bounds.0[at].ends();
                     if let Some(cut) = cut_above(&groups, self.share) {
@@ -42,7 +42,7 @@ impl Ground<'_> {
                         all.push(Candidate { bounds: bounds.with(at, Limit::between(Some(cut), high)), tally });
                     }
                 }
-                Values::Classes { n, of } => {
+                InputValues::Classes { n, of } => {
                     let wanted = classes(&bounds.0[at], *n);
                     if wanted.iter().filter(|wanted| **wanted).count() < 2 {
                         continue;
@@ -66,8 +66,8 @@ impl Ground<'_> {
             let near: Vec<bool> =
                 (0..self.cases.len()).map(|point| self.open[point] && bounds.hold_but(self.cases, point, at)).collect();
             let limits = match &self.cases.inputs[at].values {
-                Values::Numbers(_) => self.wider(&bounds.0[at], at, &near),
-                Values::Classes { n, .. } => more_classes(&classes(&bounds.0[at], *n)),
+                InputValues::Numbers(_) => self.wider(&bounds.0[at], at, &near),
+                InputValues::Classes { n, .. } => more_classes(&classes(&bounds.0[at], *n)),
             };
             for limit in limits {
                 let bounds = bounds.with(at, limit);
@@ -84,12 +84,12 @@ impl Ground<'_> {
         let (low, high) = limit.ends();
         let mut limits = Vec::new();
         if let Some(low) = low {
-            let beyond: Vec<Group> = groups.iter().copied().filter(|group| group.value <= low).collect();
+            let beyond: Vec<Tie> = groups.iter().copied().filter(|group| group.value <= low).collect();
             let moved = cut_above(&beyond, self.share).filter(|cut| beyond.first().is_some_and(|least| *cut > least.value));
             limits.push(Limit::between(moved, high));
         }
         if let Some(high) = high {
-            let beyond: Vec<Group> = groups.iter().copied().filter(|group| group.value >= high).collect();
+            let beyond: Vec<Tie> = groups.iter().copied().filter(|group| group.value >= high).collect();
             let moved = cut_below(&beyond, self.share).filter(|cut| beyond.last().is_some_and(|most| *cut < most.value));
             limits.push(Limit::between(low, moved));
         }
@@ -97,8 +97,8 @@ impl Ground<'_> {
     }
 }
 
-fn tally<'g>(groups: impl Iterator<Item = &'g Group>) -> Tally {
-    groups.fold(Tally::default(), |sum, group| sum + group.tally)
+fn tally<'g>(groups: impl Iterator<Item = &'g Tie>) -> CaseCount {
+    groups.fold(CaseCount::default(), |sum, group| sum + group.tally)
 }
 
 fn classes(limit: &Limit, n: usize) -> Vec<bool> {

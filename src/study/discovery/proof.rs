@@ -1,9 +1,9 @@
 //! Is a limit worth having, and is there a box at all? Both are asked of the points, by shuffling what came out of them.
 
 use super::bounds::Bounds;
-use super::cases::{Cases, Tally};
+use super::cases::{CaseCount, Cases};
 use super::choose::excess;
-use super::order::Order;
+use super::order::Ranks;
 use super::trajectory::{Patience, Step, walk};
 use folkmoot_base::dice::{Dice, Key, Purpose};
 use folkmoot_base::theory::binomial;
@@ -45,7 +45,7 @@ pub fn restrictions(cases: &Cases, open: &[bool], bounds: &Bounds, seed: u64) ->
 }
 
 /// At least so many cases among so many runs, if each were one with the probability that it has without the limit.
-fn quasi_p(with: Tally, without: Tally) -> f64 {
+fn quasi_p(with: CaseCount, without: CaseCount) -> f64 {
     let (Ok(runs), Ok(hits)) = (u32::try_from(with.runs), u32::try_from(with.hits)) else { return 0.0 };
     binomial::at_least(runs, without.mean(), hits).min(1.0)
 }
@@ -77,7 +77,7 @@ pub fn order_of(n: usize, dice: &Dice, what: &str, number: u64) -> Vec<usize> {
 
 /// The share of shuffles of what came out of the open points in which a search finds a box that stands out as much as the best of these
 /// steps: whether there is a box at all.
-pub fn search_p(cases: &Cases, order: &Order, open: &[bool], patience: Patience, (steps, seed): (&[Step], u64)) -> f64 {
+pub fn search_p(cases: &Cases, order: &Ranks, open: &[bool], patience: Patience, (steps, seed): (&[Step], u64)) -> f64 {
     let most = |steps: &[Step]| steps.iter().map(|step| excess(step, &steps[0])).fold(0.0, f64::max);
     let seen = most(steps);
     if seen <= 0.0 {

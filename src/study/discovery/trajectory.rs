@@ -1,9 +1,9 @@
 //! The trajectory: from all points to a small box, a little at a time, and a little back at the end.
 
 use super::bounds::Bounds;
-use super::cases::{Cases, Tally};
-use super::order::Order;
-use super::peel::{Candidate, Ground};
+use super::cases::{CaseCount, Cases};
+use super::order::Ranks;
+use super::peel::{Candidate, Context};
 
 /// How patiently a box is peeled.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -20,7 +20,7 @@ pub struct Step {
     /// Its limits.
     pub bounds: Bounds,
     /// What is inside, of the points that are searched.
-    pub tally: Tally,
+    pub tally: CaseCount,
     /// Share of all cases that are searched.
     pub coverage: f64,
     /// Share of the runs inside that are cases.
@@ -31,12 +31,12 @@ pub struct Step {
 
 /// All boxes from the first, which holds everything that is `open`, to the last.
 pub fn trajectory(cases: &Cases, open: &[bool], patience: Patience) -> Vec<Step> {
-    walk(cases, &Order::of(cases), open, patience)
+    walk(cases, &Ranks::of(cases), open, patience)
 }
 
 /// The same with numbers that are in order already.
-pub fn walk(cases: &Cases, order: &Order, open: &[bool], patience: Patience) -> Vec<Step> {
-    let ground = Ground { cases, order, open, share: patience.alpha };
+pub fn walk(cases: &Cases, order: &Ranks, open: &[bool], patience: Patience) -> Vec<Step> {
+    let ground = Context { cases, order, open, share: patience.alpha };
     let whole = Whole::of(cases, open);
     let mut inside = open.to_vec();
     let mut steps = vec![whole.step(Bounds::free(cases), cases.tally(|point| open[point]))];
@@ -66,7 +66,7 @@ pub fn walk(cases: &Cases, order: &Order, open: &[bool], patience: Patience) -> 
 }
 
 /// Runs that one box has and the other has not; never 0, so that no change is no gain.
-fn lost(more: Tally, fewer: Tally) -> f64 {
+fn lost(more: CaseCount, fewer: CaseCount) -> f64 {
     more.runs.saturating_sub(fewer.runs).max(1) as f64
 }
 
@@ -91,12 +91,12 @@ impl Whole {
         Whole { runs: cases.tally(|_| true).runs, hits: cases.tally(|point| open[point]).hits }
     }
 
-    fn mass(&self, tally: Tally) -> f64 {
+    fn mass(&self, tally: CaseCount) -> f64 {
         tally.runs as f64 / self.runs.max(1) as f64
     }
 
     /// A box with what is inside.
-    pub fn step(&self, bounds: Bounds, tally: Tally) -> Step {
+    pub fn step(&self, bounds: Bounds, tally: CaseCount) -> Step {
         let coverage = tally.hits as f64 / self.hits.max(1) as f64;
         Step { bounds, tally, coverage, density: tally.mean(), mass: self.mass(tally) }
     }
@@ -105,7 +105,7 @@ impl Whole {
 #[cfg(test)]
 mod tests {
     use super::super::cases::tests::planted;
-    use super::super::{Input, Limit, Values};
+    use super::super::{Input, InputValues, Limit};
     use super::*;
     use folkmoot_base::stats::Crossing;
 
@@ -115,7 +115,7 @@ mod tests {
     fn rows(points: &[usize], runs: Vec<u64>) -> Cases {
         let number = |point: usize| point * 37 % 60;
         let hits = points.iter().zip(&runs).map(|(&point, runs)| if number(point) < 20 && point % 5 > 0 { *runs } else { 0 });
-        let values = Values::Numbers(points.iter().map(|&point| number(point) as f64).collect());
+        let values = InputValues::Numbers(points.iter().map(|&point| number(point) as f64).collect());
         let input = Input { name: "seats".to_owned(), values, shown: 1.0 };
         Cases { inputs: vec![input], hits: hits.collect(), runs, crossing: Crossing::default() }
     }
@@ -136,7 +136,7 @@ mod tests {
     fn ties_are_never_cut_apart() {
         let numbers: Vec<f64> = (0..100).map(|point| f64::from(point % 4)).collect();
         let hits = numbers.iter().map(|number| u64::from(*number < 0.5)).collect();
-        let input = Input { name: "seats".to_owned(), values: Values::Numbers(numbers), shown: 0.0 };
+        let input = Input { name: "seats".to_owned(), values: InputValues::Numbers(numbers), shown: 0.0 };
         let cases = Cases { inputs: vec![input], runs: vec![1; 100], hits, crossing: Crossing::default() };
         let steps = trajectory(&cases, &[true; 100], PATIENCE);
         let runs: Vec<u64> = steps.iter().map(|step| step.tally.runs).collect();

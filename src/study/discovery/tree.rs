@@ -5,8 +5,8 @@
 //! parting here has to beat the best parting of shuffled points, as in Hothorn, Hornik and Zeileis (2006): no parting, no story.
 
 use super::bounds::{Bounds, Limit};
-use super::cases::{Cases, Tally, Values};
-use super::order::Order;
+use super::cases::{CaseCount, Cases, InputValues};
+use super::order::Ranks;
 use super::proof::share;
 use folkmoot_base::dice::{Dice, Key};
 use std::ops::Add;
@@ -15,7 +15,7 @@ use std::ops::Add;
 #[derive(Clone, Debug, PartialEq)]
 pub struct Node {
     /// What lies here.
-    pub tally: Tally,
+    pub tally: CaseCount,
     /// How the ways part; `None` for a leaf.
     pub parting: Option<Box<Parting>>,
 }
@@ -51,7 +51,7 @@ pub struct Growth {
 
 /// Grows a tree over all points.
 pub fn tree(cases: &Cases, growth: Growth) -> Node {
-    let order = Order::of(cases);
+    let order = Ranks::of(cases);
     let least = growth.least * cases.tally(|_| true).runs as f64;
     let grower = Grower { cases, order: &order, least, growth };
     grower.node(&vec![true; cases.len()], growth.depth, Key::of("tree"))
@@ -59,7 +59,7 @@ pub fn tree(cases: &Cases, growth: Growth) -> Node {
 
 struct Grower<'c> {
     cases: &'c Cases,
-    order: &'c Order,
+    order: &'c Ranks,
     least: f64,
     growth: Growth,
 }
@@ -93,15 +93,15 @@ impl Grower<'_> {
     /// The parting that leaves both ways purest; of equals the first.
     fn best(&self, cases: &Cases, here: &[bool]) -> Option<Cut> {
         let cuts = (0..cases.inputs.len()).filter_map(|input| match &cases.inputs[input].values {
-            Values::Numbers(_) => self.numbers(cases, here, input),
-            Values::Classes { n, of } => self.classes(cases, here, (input, *n, of)),
+            InputValues::Numbers(_) => self.numbers(cases, here, input),
+            InputValues::Classes { n, of } => self.classes(cases, here, (input, *n, of)),
         });
         cuts.reduce(|best, next| if next.gain > best.gain { next } else { best })
     }
 
     fn numbers(&self, cases: &Cases, here: &[bool], input: usize) -> Option<Cut> {
         let groups = self.order.groups(cases, input, |point| here[point]);
-        let parts: Vec<Tally> = groups.iter().map(|group| group.tally).collect();
+        let parts: Vec<CaseCount> = groups.iter().map(|group| group.tally).collect();
         let (after, gain) = self.part(&parts)?;
         let cut = (groups[after].value + groups[after + 1].value) / 2.0;
         let below = Bounds::free(cases).with(input, Limit::between(None, Some(cut))).rounded(cases);
@@ -111,10 +111,10 @@ impl Grower<'_> {
 
     /// Classes in the order of their density: for two outcomes the best parting is among the cuts of this order (Breiman).
     fn classes(&self, cases: &Cases, here: &[bool], (input, n, of): (usize, usize, &[usize])) -> Option<Cut> {
-        let tallies: Vec<Tally> = (0..n).map(|class| cases.tally(|point| here[point] && of[point] == class)).collect();
+        let tallies: Vec<CaseCount> = (0..n).map(|class| cases.tally(|point| here[point] && of[point] == class)).collect();
         let mut there: Vec<usize> = (0..n).filter(|&class| tallies[class].runs > 0).collect();
         there.sort_by(|&a, &b| tallies[a].mean().total_cmp(&tallies[b].mean()).then(a.cmp(&b)));
-        let (after, gain) = self.part(&there.iter().map(|&class| tallies[class]).collect::<Vec<Tally>>())?;
+        let (after, gain) = self.part(&there.iter().map(|&class| tallies[class]).collect::<Vec<CaseCount>>())?;
         // A class that is not there goes with those that are rarer.
         let high: Vec<bool> = (0..n).map(|class| there[after + 1..].contains(&class)).collect();
         let low = high.iter().map(|high| !high).collect();
@@ -122,13 +122,13 @@ impl Grower<'_> {
     }
 
     /// After which part to cut, and the loss of Gini's impurity that this brings, in runs.
-    fn part(&self, parts: &[Tally]) -> Option<(usize, f64)> {
+    fn part(&self, parts: &[CaseCount]) -> Option<(usize, f64)> {
         let impurity = |runs: u64, hits: u64| {
             let share = hits as f64 / runs.max(1) as f64;
             2.0 * runs as f64 * share * (1.0 - share)
         };
-        let all = parts.iter().copied().fold(Tally::default(), Tally::add);
-        let (mut below, mut best) = (Tally::default(), None);
+        let all = parts.iter().copied().fold(CaseCount::default(), CaseCount::add);
+        let (mut below, mut best) = (CaseCount::default(), None);
         for (at, part) in parts.iter().enumerate().take(parts.len().saturating_sub(1)) {
             below = below + *part;
             if (below.runs.min(all.runs - below.runs) as f64) < self.least {
@@ -179,7 +179,7 @@ mod tests {
     fn classes_part_by_density_and_noise_not_at_all() {
         let of: Vec<usize> = (0..200).map(|point| point % 4).collect();
         let hits = of.iter().enumerate().map(|(point, class)| u64::from(class % 2 == 1 && point % 9 > 0)).collect();
-        let rule = Input { name: "rule".to_owned(), values: Values::Classes { n: 4, of }, shown: 1.0 };
+        let rule = Input { name: "rule".to_owned(), values: InputValues::Classes { n: 4, of }, shown: 1.0 };
         let cases = Cases { inputs: vec![rule], runs: vec![1; 200], hits, crossing: Crossing::default() };
         let found = tree(&cases, GROWTH);
         let parting = found.parting.expect("the rule decides");

@@ -6,8 +6,8 @@ use super::sweep::{Ledger, run_all};
 use crate::error::Error;
 use crate::export::{finish, sweep};
 use crate::folder::{
-    Axes, Claim, Counts, Earlier, Finding, Folder, Format, Manifest, Mode, Rows, State, add_twins, columns, forms, read_back,
-    refuse_format, refuse_missing_raw, refuse_more, twins,
+    Axes, Claim, Counts, Earlier, Finding, Folder, Format, Manifest, Mode, Rows, State, add_parquet, columns, forms, read_back,
+    refuse_format, refuse_missing_raw, refuse_more, write_parquet,
 };
 use crate::plan::{Plan, SCENARIO, Schedule};
 use crate::runs::{Identity, Order, Pool, Run, Stopwatch};
@@ -47,7 +47,7 @@ impl<'a> How<'a> {
 }
 
 /// What is asked for.
-pub struct Request<'a> {
+pub struct RunRequest<'a> {
     /// Scenario, seed included.
     pub scenario: &'a Scenario,
     /// Number of replicates.
@@ -94,7 +94,11 @@ pub struct RunResults {
 ///
 /// # Errors
 /// When the folder refuses, or the disk does.
-pub fn conduct(request: &Request, stop: &AtomicBool, watch: &mut dyn FnMut(Progress)) -> Result<Conclusion<RunResults>, Error> {
+pub fn conduct(
+    request: &RunRequest,
+    stop: &AtomicBool,
+    watch: &mut dyn FnMut(Progress),
+) -> Result<Conclusion<RunResults>, Error> {
     let how = request.how;
     refuse_format(how.format)?;
     let other = counterfactual(request.scenario)?;
@@ -123,13 +127,13 @@ pub fn conduct(request: &Request, stop: &AtomicBool, watch: &mut dyn FnMut(Progr
                 refuse_missing_raw(folder.path())?;
             }
             let (runs, findings) = (manifest.runs, read_back(&folder, request.scenario)?);
-            add_twins(&folder, manifest, how.format, &Axes::new())?;
+            add_parquet(&folder, manifest, how.format, &Axes::new())?;
             let differences = other.map_or(Ok(Vec::new()), |_| differences(&folder))?;
             return Ok(Conclusion::Already(RunResults { runs, findings, differences, undrawn: None }));
         }
     };
     let how = How { format: asked.0, raw: asked.1, ..how };
-    let request = &Request { how, ..*request };
+    let request = &RunRequest { how, ..*request };
     let mut schedule = Schedule::new(&plan, None);
     // More than are asked for are refused, not cut off.
     let mut is_due = |run: &Run| schedule.accept(run) || schedule.done() == request.replicates;
@@ -164,7 +168,7 @@ pub(super) struct Watch<'w> {
 
 /// Runs what is missing and makes the tables; `None` if it was stopped before that.
 fn record(
-    (request, other): (&Request, Option<&Scenario>),
+    (request, other): (&RunRequest, Option<&Scenario>),
     folder: &Folder,
     manifest: &Manifest,
     (rows, schedule): Ledger,
@@ -186,6 +190,6 @@ fn record(
     let (plan, threads) = (schedule.plan(), watch.pool.threads());
     let ending = sweep::Ending { folder, plan, command: how.command, threads, raw: how.raw };
     let told = finish(&ending, rows, schedule.order())?;
-    twins(folder, how.format, &Axes::new())?;
+    write_parquet(folder, how.format, &Axes::new())?;
     Ok(Some(told))
 }

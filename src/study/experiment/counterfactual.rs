@@ -2,8 +2,8 @@
 //! the same dice, and what differs is a table of the folder.
 
 use super::Progress;
-use super::compare::{Changes, Checkpoint, Contest, Round, contrasts, gather, places};
-use super::conduct::{Request, Watch};
+use super::compare::{Changes, Checkpoint, Contest, Heat, contrasts, gather, places};
+use super::conduct::{RunRequest, Watch};
 use crate::error::{Error, refusal};
 use crate::folder::{Folder, Rows, WITHOUT};
 use crate::runs::{Status, Worker};
@@ -34,7 +34,7 @@ pub fn counterfactual(scenario: &Scenario) -> Result<Option<Scenario>, Error> {
 
 /// Runs what is missing of the other scenario and writes the table; `false` if it was stopped before that.
 pub(super) fn beside(
-    request: &Request,
+    request: &RunRequest,
     other: &Scenario,
     (folder, rows): (&Folder, &Rows),
     watch: &mut Watch,
@@ -60,7 +60,7 @@ pub(super) fn beside(
             let run = worker.run(replicate)?;
             let values = there.iter().map(|place| run.metrics[*place]).collect();
             let runs = vec![(run.status, values), (Status::Ok, lived[replicate as usize].clone())];
-            Some(Round { replicate, runs, changes: vec![Changes::default()] })
+            Some(Heat { replicate, runs, changes: vec![Changes::default()] })
         }
     };
     let verdict = gather(&contest, before, watch.pool, worker, &mut |round| {

@@ -12,7 +12,7 @@ use std::sync::atomic::AtomicBool;
 
 /// What came of varying a parameter.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Verdict {
+pub enum Liveness {
     /// This value moved a metric.
     Moved(String),
     /// None of the values that could be run moved anything.
@@ -25,13 +25,13 @@ pub enum Verdict {
 
 /// A parameter, what was tried, and what came of it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Answer {
+pub struct Variation {
     /// The parameter.
     pub knob: Knob,
     /// Values that were run, in this order; after one that moves a metric no more are.
     pub tried: Vec<String>,
     /// What came of it.
-    pub verdict: Verdict,
+    pub verdict: Liveness,
 }
 
 /// Runs of a scenario as it stands.
@@ -68,7 +68,7 @@ impl Baseline {
     }
 
     /// Gives a parameter its other values, one after the other, until one moves a metric.
-    pub fn vary(&self, knob: &Knob) -> Answer {
+    pub fn vary(&self, knob: &Knob) -> Variation {
         let mut tried = Vec::new();
         for other in &knob.others {
             for scenario in self.with(&knob.path, other) {
@@ -76,12 +76,12 @@ impl Baseline {
                     tried.push(other.clone());
                 }
                 if let Some(verdict) = self.differs(&scenario, other) {
-                    return Answer { knob: knob.clone(), tried, verdict };
+                    return Variation { knob: knob.clone(), tried, verdict };
                 }
             }
         }
-        let verdict = if tried.is_empty() { Verdict::Refused } else { Verdict::Still };
-        Answer { knob: knob.clone(), tried, verdict }
+        let verdict = if tried.is_empty() { Liveness::Refused } else { Liveness::Still };
+        Variation { knob: knob.clone(), tried, verdict }
     }
 
     /// The scenario after an edit: with every default as it was, and, where that is another one, with what follows from the edit.
@@ -95,19 +95,19 @@ impl Baseline {
         varied
     }
 
-    fn differs(&self, scenario: &Scenario, value: &str) -> Option<Verdict> {
+    fn differs(&self, scenario: &Scenario, value: &str) -> Option<Liveness> {
         if ids(scenario) != self.ids {
-            return Some(Verdict::Moved(value.to_owned()));
+            return Some(Liveness::Moved(value.to_owned()));
         }
         let stop = AtomicBool::new(false);
         let mut worker = Worker::new(scenario, &stop);
         for before in &self.runs {
             let after = worker.run(before.replicate)?;
             if after.status != before.status && after.status != Status::Ok {
-                return Some(Verdict::Failed(format!("{value}: {}", after.note)));
+                return Some(Liveness::Failed(format!("{value}: {}", after.note)));
             }
             if after.metrics != before.metrics || after.series != before.series {
-                return Some(Verdict::Moved(value.to_owned()));
+                return Some(Liveness::Moved(value.to_owned()));
             }
         }
         None
@@ -119,7 +119,7 @@ impl Baseline {
 ///
 /// # Errors
 /// When the machine has no room for the runs.
-pub fn vary_all(baseline: &Baseline, threads: usize, stop: &AtomicBool) -> Result<Vec<Answer>, Error> {
+pub fn vary_all(baseline: &Baseline, threads: usize, stop: &AtomicBool) -> Result<Vec<Variation>, Error> {
     let knobs = baseline.knobs(false);
     let pool = Pool::start(threads, knobs.len() as u64, baseline.bytes, stop)?;
     let answers = pool.answers(knobs.len() as u64, || |job| Some(baseline.vary(&knobs[job as usize])));
@@ -167,7 +167,7 @@ vote = { body = "board", period = "5 days", quorum = { participation = "40%" }, 
 "#;
 
     /// What comes of varying it; `stop` says whether that is ended at once.
-    fn answers(stop: bool) -> Vec<Answer> {
+    fn answers(stop: bool) -> Vec<Variation> {
         let place = tempfile::tempdir().expect("a folder can be made");
         let path = place.path().join("small.toml");
         std::fs::write(&path, SCENARIO).expect("it can be written");
@@ -183,12 +183,12 @@ vote = { body = "board", period = "5 days", quorum = { participation = "40%" }, 
             answer.map(|answer| &answer.verdict).unwrap_or_else(|| panic!("no `{path}`"))
         };
         for dead in ["people.idle.attention", "people.idle.theta"] {
-            assert_eq!(verdict(dead), &Verdict::Still, "{dead}");
+            assert_eq!(verdict(dead), &Liveness::Still, "{dead}");
         }
         for alive in ["people.board.count", "cells.makers.members", "decisions.operational.route.vote.vote.period", "seed"] {
-            assert!(matches!(verdict(alive), Verdict::Moved(_)), "{alive}");
+            assert!(matches!(verdict(alive), Liveness::Moved(_)), "{alive}");
         }
-        let failed: Vec<&Answer> = answers.iter().filter(|answer| matches!(answer.verdict, Verdict::Failed(_))).collect();
+        let failed: Vec<&Variation> = answers.iter().filter(|answer| matches!(answer.verdict, Liveness::Failed(_))).collect();
         assert!(failed.is_empty(), "{failed:#?}");
     }
 

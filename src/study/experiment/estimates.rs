@@ -1,6 +1,6 @@
 //! `sensitivity.csv`: every estimate of what an outcome depends on, one a row.
 
-use super::sensitivity::Answer;
+use super::sensitivity::Sensitivity;
 use super::tornado::Tornado;
 use crate::folder::{cell, table};
 use folkmoot_model::scenario::Said;
@@ -20,7 +20,7 @@ const HEADER: [&str; 9] = ["metric", "input", "measure", "estimate", "low", "hig
 /// | `method` | how interval or floor was made: `bootstrap` (quantiles of 1000 resamples of walks, blocks or rows), `bootstrap_sd` (1.96 standard deviations of them), `pairs` (differences between replicates under the same dice), `shuffles` (1000 random orders), `moments` (sums of squares, without an interval) |
 /// | `n` | walks, blocks or rows with values, on which it rests |
 /// | `at` | values of the axes that stay; empty where none varies besides |
-pub fn sensitivity(answer: &Answer) -> Vec<u8> {
+pub fn sensitivity(answer: &Sensitivity) -> Vec<u8> {
     let rows = answer.findings.iter().flat_map(|finding| {
         finding.estimates.iter().map(|estimate| {
             let input = estimate.input.map_or_else(String::new, |input| answer.inputs[input].path.clone());

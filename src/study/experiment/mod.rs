@@ -18,5 +18,5 @@ pub mod sweep;
 pub mod tornado;
 pub mod verify;
 
-pub use conduct::{Conclusion, How, Progress, Request, RunResults, conduct};
+pub use conduct::{Conclusion, How, Progress, RunRequest, RunResults, conduct};
 pub use counterfactual::{BESIDE, counterfactual};

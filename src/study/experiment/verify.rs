@@ -11,7 +11,7 @@ use std::collections::BinaryHeap;
 use std::sync::atomic::AtomicBool;
 
 /// What is asked for.
-pub struct Request<'o> {
+pub struct VerifyRequest<'o> {
     /// The folder.
     pub origin: &'o Origin,
     /// Rows to make again; all of them if there are fewer.
@@ -50,7 +50,7 @@ pub struct Difference {
 
 /// What was found.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Verdict {
+pub struct Verification {
     /// The files.
     pub files: Files,
     /// Rows of the table.
@@ -65,7 +65,7 @@ pub struct Verdict {
 
 /// A row of the table.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Row {
+pub struct RowCheck {
     /// Line of the table, from 1.
     pub line: u64,
     /// The line.
@@ -76,7 +76,7 @@ pub struct Row {
 ///
 /// # Errors
 /// When a file is not there or cannot be read.
-pub fn verify(request: &Request, stop: &AtomicBool) -> Result<Option<Verdict>, Error> {
+pub fn verify(request: &VerifyRequest, stop: &AtomicBool) -> Result<Option<Verification>, Error> {
     let origin = request.origin;
     let files = match &origin.manifest.result_hash {
         None => Files::Unfinished,
@@ -95,7 +95,7 @@ pub fn verify(request: &Request, stop: &AtomicBool) -> Result<Option<Verdict>, E
     Ok(found.map(|found| {
         let left_out = found.iter().filter(|found| **found == Agreement::OutOfTime).count() as u64;
         let differing = found.into_iter().filter_map(|found| if let Agreement::Differs(how) = found { Some(how) } else { None });
-        Verdict { files, rows, sampled, left_out, differing: differing.collect() }
+        Verification { files, rows, sampled, left_out, differing: differing.collect() }
     }))
 }
 
@@ -113,8 +113,8 @@ pub fn header(origin: &Origin) -> Result<Vec<String>, Error> {
 }
 
 /// How many rows there are, and those to make again, in order: each has a key under the seed, and the smallest keys are taken.
-fn sample(request: &Request) -> Result<(u64, Vec<Row>), Error> {
-    let mut kept: BinaryHeap<(u64, Row)> = BinaryHeap::new();
+fn sample(request: &VerifyRequest) -> Result<(u64, Vec<RowCheck>), Error> {
+    let mut kept: BinaryHeap<(u64, RowCheck)> = BinaryHeap::new();
     let mut rows = 0;
     each_line(&request.origin.folder.join(RUNS), &mut |line, text| {
         if line == 1 {
@@ -127,11 +127,11 @@ fn sample(request: &Request) -> Result<(u64, Vec<Row>), Error> {
             if !has_room {
                 kept.pop();
             }
-            kept.push((key, Row { line, text: text.to_owned() }));
+            kept.push((key, RowCheck { line, text: text.to_owned() }));
         }
         true
     })?;
-    let mut sample: Vec<Row> = kept.into_iter().map(|(_, row)| row).collect();
+    let mut sample: Vec<RowCheck> = kept.into_iter().map(|(_, row)| row).collect();
     sample.sort();
     Ok((rows, sample))
 }
@@ -161,13 +161,13 @@ impl<'o> Again<'o> {
     }
 
     /// The point and the replicate of a row; `None` if the experiment has no such run.
-    pub fn place(&self, row: &Row) -> Option<(usize, u64)> {
+    pub fn place(&self, row: &RowCheck) -> Option<(usize, u64)> {
         let cells = cells(&row.text);
         Some((self.origin.place(cells.get(1)?)?, cells.get(2)?.parse::<u64>().ok()?))
     }
 
     /// Checks a row; `None` if its run was given up. A row that ran out of time is not run.
-    pub fn check(&mut self, row: &Row) -> Option<Agreement> {
+    pub fn check(&mut self, row: &RowCheck) -> Option<Agreement> {
         if out_of_time(row) {
             return Some(Agreement::OutOfTime);
         }
@@ -178,7 +178,7 @@ impl<'o> Again<'o> {
     }
 
     /// Makes the run of a row again and compares; `None` if it was given up, or there is no such run.
-    pub fn make(&mut self, row: &Row) -> Option<(Run, Agreement)> {
+    pub fn make(&mut self, row: &RowCheck) -> Option<(Run, Agreement)> {
         let (place, replicate) = self.place(row)?;
         let run = self.bench.run(Job { point: u32::try_from(place).ok()?, replicate: u32::try_from(replicate).ok()? })?;
         let line = self.origin.layout.row(&run);
@@ -186,7 +186,7 @@ impl<'o> Again<'o> {
         Some((run, found))
     }
 
-    fn compare(&self, row: &Row, line: &str) -> Agreement {
+    fn compare(&self, row: &RowCheck, line: &str) -> Agreement {
         if row.text == line {
             return Agreement::Same;
         }
@@ -199,7 +199,7 @@ impl<'o> Again<'o> {
         column.map_or(Agreement::Same, |column| Agreement::Differs(self.difference(row, column, expected(column))))
     }
 
-    fn difference(&self, row: &Row, column: usize, expected: &str) -> Difference {
+    fn difference(&self, row: &RowCheck, column: usize, expected: &str) -> Difference {
         let written = cells(&row.text);
         Difference {
             run_id: written.first().cloned().unwrap_or_default(),
@@ -211,7 +211,7 @@ impl<'o> Again<'o> {
     }
 }
 
-fn out_of_time(row: &Row) -> bool {
+fn out_of_time(row: &RowCheck) -> bool {
     cells(&row.text).get(3).is_some_and(|status| status == Status::TimedOut.word())
 }
 

@@ -6,7 +6,7 @@ use std::fs::{self, File, OpenOptions};
 use std::io::{ErrorKind, Write};
 use std::path::{Path, PathBuf};
 
-/// Characters of a name that its temporary twin keeps: with the longest of them it is still a name that every disk takes.
+/// Characters of a name that its temporary file keeps: with the longest of them it is still a name that every disk takes.
 const KEPT: usize = 60;
 
 /// The temporary name beside `path`. One writer holds the folder's lock, so the name needs no number.
@@ -121,7 +121,7 @@ impl Drop for Ready {
     }
 }
 
-/// Removes the file at `path` and its temporary twin; a file that is not there is removed already.
+/// Removes the file at `path` and its temporary file; a file that is not there is removed already.
 ///
 /// # Errors
 /// When a file is there and cannot be removed.

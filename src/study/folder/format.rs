@@ -29,13 +29,13 @@ pub enum Holds {
     Number,
 }
 
-/// Tables that have a twin, by their stem.
+/// Tables that have a Parquet copy, by their stem.
 pub const TABLES: [&str; 6] = ["design", "points", "runs", "series", "series_raw", "summary"];
 
 /// The axes of a sweep, by what they hold; runs of one scenario have none.
 pub type Axes = BTreeMap<String, Holds>;
 
-/// What each axis of a plan holds, where its tables have twins at all: whole numbers, numbers, or texts if any point has one.
+/// What each axis of a plan holds, where its tables have Parquet copies at all: whole numbers, numbers, or texts if any point has one.
 pub fn axes_for(plan: &Plan, format: Format) -> Axes {
     if format == Format::Csv {
         return Axes::new();
@@ -77,33 +77,33 @@ pub fn refuse(format: Format) -> Result<(), Error> {
     Err(refusal("this build of folkmoot".as_ref(), "no Parquet", "the feature `parquet`", hint))
 }
 
-/// Gives every table of a folder its twin, or takes away the twins of what was there before.
+/// Gives every table of a folder its Parquet copy, or takes away the Parquet copies of what was there before.
 ///
 /// # Errors
 /// When the disk refuses.
-pub fn twins(folder: &Folder, format: Format, axes: &Axes) -> Result<(), Error> {
+pub fn write_parquet(folder: &Folder, format: Format, axes: &Axes) -> Result<(), Error> {
     for stem in TABLES {
-        let (table, twin) = (folder.path().join(format!("{stem}.csv")), format!("{stem}.parquet"));
+        let (table, copy) = (folder.path().join(format!("{stem}.csv")), format!("{stem}.parquet"));
         #[cfg(feature = "parquet")]
         if format == Format::Parquet && table.is_file() {
-            folder.fill(&twin, |file| super::parquet::write(&table, axes, file))?;
+            folder.fill(&copy, |file| super::parquet::write(&table, axes, file))?;
             continue;
         }
         let _ = (&table, format, axes);
-        folder.remove(&twin)?;
+        folder.remove(&copy)?;
     }
     Ok(())
 }
 
-/// Gives the tables of a finished folder their twins, if they are asked for and not there yet.
+/// Gives the tables of a finished folder their Parquet copies, if they are asked for and not there yet.
 ///
 /// # Errors
 /// When somebody changed the folder, or the disk refuses.
-pub fn add_twins(folder: &Folder, mut manifest: Manifest, format: Format, axes: &Axes) -> Result<(), Error> {
+pub fn add_parquet(folder: &Folder, mut manifest: Manifest, format: Format, axes: &Axes) -> Result<(), Error> {
     if format == Format::Csv || folder.path().join(RUNS).with_extension("parquet").is_file() {
         return Ok(());
     }
     folder.refuse_changed(!manifest.fits(folder.path())?)?;
-    twins(folder, format, axes)?;
+    write_parquet(folder, format, axes)?;
     manifest.conclude(folder)
 }

@@ -45,7 +45,7 @@ pub use columns::{
 };
 pub use delivery::{Delivery, WRITTEN, leave, refuse_results};
 pub use earlier::{Earlier, Lookup};
-pub use format::{Axes, Format, Holds, add_twins, axes_for, forms, refuse as refuse_format, twins};
+pub use format::{Axes, Format, Holds, add_parquet, axes_for, forms, refuse as refuse_format, write_parquet};
 pub use layout::{Entries, Entry, Layout, Stem};
 pub use manifest::{BUILD, Build, Counts, Manifest, Part, State, SweepNote};
 pub use names::{CHECKPOINT, CONTRASTS, Kind, POINTS, SEED, SENSITIVITY, SETTINGS, SUMMARY, WITHOUT};
@@ -54,6 +54,6 @@ pub use raw::{RAW, header as raw_header, refuse_missing as refuse_missing_raw};
 pub use rows::{RUNS, Rows};
 pub use series::{Date, SERIES};
 pub use stems::stems;
-pub use summary::{Answer, Finding, LEVEL, known, read_back};
+pub use summary::{Finding, LEVEL, Statistics, known, read_back};
 pub use table::csv as csv_table;
 pub(crate) use table::csv_cell;

@@ -34,7 +34,7 @@ pub fn write(from: &Path, axes: &Axes, file: &mut File) -> Result<(), Error> {
     let read = |error: csv::Error| Error::io("read", from)(error.into());
     let mut reader = csv::ReaderBuilder::new().from_path(from).map_err(read)?;
     let names: Vec<String> = reader.headers().map_err(read)?.iter().map(unguarded).map(str::to_owned).collect();
-    let mut columns: Vec<Column> = names.iter().map(|name| Column::new(holds(name, axes))).collect();
+    let mut columns: Vec<ColumnBuffer> = names.iter().map(|name| ColumnBuffer::new(holds(name, axes))).collect();
     let writing = |error: ParquetError| Error::io("write as Parquet", from)(io::Error::other(error));
     let mut out = BufWriter::new(file);
     let schema = schema(&names, &columns).map_err(writing)?;
@@ -78,12 +78,12 @@ fn holds(name: &str, axes: &Axes) -> Holds {
     }
 }
 
-fn schema(names: &[String], columns: &[Column]) -> Result<Arc<Type>, ParquetError> {
-    let field = |(name, column): (&String, &Column)| {
+fn schema(names: &[String], columns: &[ColumnBuffer]) -> Result<Arc<Type>, ParquetError> {
+    let field = |(name, column): (&String, &ColumnBuffer)| {
         let (physical, logical) = match column.values {
-            Values::Text(_) => (Physical::BYTE_ARRAY, Some(LogicalType::String)),
-            Values::Whole(_) => (Physical::INT64, None),
-            Values::Number(_) => (Physical::DOUBLE, None),
+            Buffer::Text(_) => (Physical::BYTE_ARRAY, Some(LogicalType::String)),
+            Buffer::Whole(_) => (Physical::INT64, None),
+            Buffer::Number(_) => (Physical::DOUBLE, None),
         };
         let builder = Type::primitive_type_builder(name, physical).with_repetition(Repetition::OPTIONAL);
         builder.with_logical_type(logical).build().map(Arc::new)
@@ -92,14 +92,14 @@ fn schema(names: &[String], columns: &[Column]) -> Result<Arc<Type>, ParquetErro
     Type::group_type_builder("table").with_fields(fields).build().map(Arc::new)
 }
 
-fn properties(names: &[String], columns: &[Column]) -> WriterProperties {
+fn properties(names: &[String], columns: &[ColumnBuffer]) -> WriterProperties {
     let mut properties = WriterProperties::builder()
         .set_created_by("folkmoot".to_owned())
         .set_compression(Compression::SNAPPY)
         .set_dictionary_enabled(false)
         .set_statistics_enabled(EnabledStatistics::Chunk);
     for (name, column) in names.iter().zip(columns) {
-        if matches!(column.values, Values::Text(_)) && name != "run_id" {
+        if matches!(column.values, Buffer::Text(_)) && name != "run_id" {
             properties = properties.set_column_dictionary_enabled(ColumnPath::new(vec![name.clone()]), true);
         }
     }
@@ -107,26 +107,26 @@ fn properties(names: &[String], columns: &[Column]) -> WriterProperties {
 }
 
 /// A column of the rows at hand.
-struct Column {
+struct ColumnBuffer {
     /// 1 where there is a value, 0 where there is none.
     there: Vec<i16>,
-    values: Values,
+    values: Buffer,
 }
 
-enum Values {
+enum Buffer {
     Text(Vec<ByteArray>),
     Whole(Vec<i64>),
     Number(Vec<f64>),
 }
 
-impl Column {
-    fn new(holds: Holds) -> Column {
+impl ColumnBuffer {
+    fn new(holds: Holds) -> ColumnBuffer {
         let values = match holds {
-            Holds::Text => Values::Text(Vec::new()),
-            Holds::Whole => Values::Whole(Vec::new()),
-            Holds::Number => Values::Number(Vec::new()),
+            Holds::Text => Buffer::Text(Vec::new()),
+            Holds::Whole => Buffer::Whole(Vec::new()),
+            Holds::Number => Buffer::Number(Vec::new()),
         };
-        Column { there: Vec::new(), values }
+        ColumnBuffer { there: Vec::new(), values }
     }
 
     /// Adds a cell; `None` if it is not what the column holds.
@@ -136,9 +136,9 @@ impl Column {
             return Some(());
         }
         match &mut self.values {
-            Values::Text(values) => values.push(ByteArray::from(cell)),
-            Values::Whole(values) => values.push(cell.parse().ok()?),
-            Values::Number(values) => values.push(cell.parse().ok()?),
+            Buffer::Text(values) => values.push(ByteArray::from(cell)),
+            Buffer::Whole(values) => values.push(cell.parse().ok()?),
+            Buffer::Number(values) => values.push(cell.parse().ok()?),
         }
         Some(())
     }
@@ -146,9 +146,9 @@ impl Column {
     /// Writes the cells so far and forgets them.
     fn flush(&mut self, mut chunk: SerializedColumnWriter) -> Result<(), ParquetError> {
         match &mut self.values {
-            Values::Text(values) => write_batch::<ByteArrayType>(&mut chunk, values, &self.there)?,
-            Values::Whole(values) => write_batch::<Int64Type>(&mut chunk, values, &self.there)?,
-            Values::Number(values) => write_batch::<DoubleType>(&mut chunk, values, &self.there)?,
+            Buffer::Text(values) => write_batch::<ByteArrayType>(&mut chunk, values, &self.there)?,
+            Buffer::Whole(values) => write_batch::<Int64Type>(&mut chunk, values, &self.there)?,
+            Buffer::Number(values) => write_batch::<DoubleType>(&mut chunk, values, &self.there)?,
         }
         self.there.clear();
         chunk.close()
@@ -188,7 +188,7 @@ mod tests {
     #[test]
     fn every_cell_reads_back_as_itself_group_by_group() {
         let place = tempfile::tempdir().expect("a folder can be made");
-        let (table, twin) = (place.path().join("t.csv"), place.path().join("t.parquet"));
+        let (table, copy) = (place.path().join("t.csv"), place.path().join("t.parquet"));
         let mut text = "run_id,replicate,status,window,\"a,b\"\n".to_owned();
         let n = ROWS + 7;
         for row in 0..n {
@@ -197,8 +197,8 @@ mod tests {
         }
         std::fs::write(&table, &text).expect("it can be written");
         let axes = Axes::from([("window".to_owned(), Holds::Text)]);
-        write(&table, &axes, &mut File::create(&twin).expect("it can be made")).unwrap_or_else(|error| panic!("{error}"));
-        let reader = SerializedFileReader::new(File::open(&twin).expect("it is there")).expect("it is Parquet");
+        write(&table, &axes, &mut File::create(&copy).expect("it can be made")).unwrap_or_else(|error| panic!("{error}"));
+        let reader = SerializedFileReader::new(File::open(&copy).expect("it is there")).expect("it is Parquet");
         assert!(reader.metadata().num_row_groups() > 1);
         for column in reader.metadata().row_group(0).columns() {
             let is_number = column.column_type() == Physical::DOUBLE;
@@ -206,21 +206,21 @@ mod tests {
         }
         let mut csv = csv::Reader::from_reader(text.as_bytes());
         let expected = csv.records().map(|row| row.expect("a row").iter().map(str::to_owned).collect::<Vec<String>>());
-        assert!(cells(&twin).into_iter().eq(expected));
+        assert!(cells(&copy).into_iter().eq(expected));
     }
 
     #[test]
     fn a_table_without_rows_has_its_columns_and_a_text_among_numbers_is_told() {
         let place = tempfile::tempdir().expect("a folder can be made");
-        let (table, twin) = (place.path().join("t.csv"), place.path().join("t.parquet"));
+        let (table, copy) = (place.path().join("t.csv"), place.path().join("t.parquet"));
         let written = |text: &str| {
             std::fs::write(&table, text).expect("it can be written");
-            write(&table, &Axes::new(), &mut File::create(&twin).expect("it can be made"))
+            write(&table, &Axes::new(), &mut File::create(&copy).expect("it can be made"))
         };
         assert!(written("point,x\n").is_ok());
-        let reader = SerializedFileReader::new(File::open(&twin).expect("it is there")).expect("it is Parquet");
+        let reader = SerializedFileReader::new(File::open(&copy).expect("it is there")).expect("it is Parquet");
         assert_eq!(reader.metadata().file_metadata().schema_descr().num_columns(), 2);
-        assert_eq!(cells(&twin).len(), 0);
+        assert_eq!(cells(&copy).len(), 0);
         assert!(written("point,x\na,b\n").is_err_and(|error| error.to_string().contains("`b` is no number")));
     }
 }

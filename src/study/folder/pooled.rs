@@ -4,7 +4,7 @@
 //! With few decisions in a run, the groups that happened to be decisive are far from any split; the mean of that distance over
 //! runs would stay above zero however fair the rules are. Pooling counts first does not.
 
-use super::{Answer, LEVEL, Rows};
+use super::{LEVEL, Rows, Statistics};
 use crate::error::Error;
 use folkmoot_base::stats::{self, Interval};
 use folkmoot_model::metrics::{Column, Groups, imbalance};
@@ -71,7 +71,7 @@ impl Decisiveness {
     }
 
     /// Puts what all runs say together in the place of the mean over runs, where this is the column of the metric.
-    pub fn correct(&self, column: usize, answer: &mut Answer) {
+    pub fn correct(&self, column: usize, answer: &mut Statistics) {
         let summary = answer.summary.as_mut().filter(|_| self.place == Some(column));
         let (Some(summary), Some(estimate)) = (summary, imbalance(&self.all, &self.fair)) else { return };
         let interval = self.without.as_ref().and_then(|without| stats::jackknife(estimate, without, LEVEL));
@@ -133,7 +133,7 @@ mod tests {
             runs.iter().for_each(|run| see(&mut pooled, 0, &row(run)));
         }
         let place = pooled.place.expect("there is the metric");
-        let mut answer = Answer::of(&mut vec![0.5; runs.len()], stats::Kind::Share);
+        let mut answer = Statistics::of(&mut vec![0.5; runs.len()], stats::Kind::Share);
         pooled.correct(place, &mut answer);
         answer.summary.expect("every run has a value")
     }

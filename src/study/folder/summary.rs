@@ -19,19 +19,19 @@ pub struct Finding {
 
 /// What the replicates say of one metric, without its name.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub struct Answer {
+pub struct Statistics {
     /// Over the runs that have a value; `None` if no run has.
     pub summary: Option<Summary>,
     /// Interval of the median over runs.
     pub median: Option<Interval>,
 }
 
-impl Answer {
+impl Statistics {
     /// Sums up the values of those runs that have one, in the order of the runs: sums must not depend on anything else. Leaves
     /// them sorted.
-    pub fn of(values: &mut [f64], kind: Kind) -> Answer {
+    pub fn of(values: &mut [f64], kind: Kind) -> Statistics {
         let summary = Summary::and_sort(values, kind, LEVEL);
-        Answer { summary, median: quantile_interval(values, 0.5, LEVEL) }
+        Statistics { summary, median: quantile_interval(values, 0.5, LEVEL) }
     }
 
     /// The same with the name of the metric.
@@ -46,13 +46,13 @@ pub fn known(values: &[f64]) -> impl Iterator<Item = f64> {
 }
 
 /// The table.
-pub fn to_csv<'a>(answers: impl Iterator<Item = (&'a Column, &'a Answer)>) -> Vec<u8> {
+pub fn to_csv<'a>(answers: impl Iterator<Item = (&'a Column, &'a Statistics)>) -> Vec<u8> {
     let rows = answers.map(|(metric, answer)| row(metric, answer));
     table::csv(std::iter::once(columns::column_names(columns::OF_SUMMARY).collect()).chain(rows))
 }
 
 /// The row of a metric, in the order of [`columns::OF_SUMMARY`].
-pub fn row(metric: &Column, answer: &Answer) -> Vec<String> {
+pub fn row(metric: &Column, answer: &Statistics) -> Vec<String> {
     cells(&metric.id, columns::unit(metric.unit), answer.summary.as_ref(), answer.median)
 }
 
@@ -95,14 +95,14 @@ pub fn read_back(folder: &Folder, scenario: &Scenario) -> Result<Vec<Finding>, E
 ///
 /// # Errors
 /// When it is not there or is no such table.
-pub fn each_answer(folder: &Folder, before: usize, mut take: impl FnMut(&str, Answer)) -> Result<(), Error> {
+pub fn each_answer(folder: &Folder, before: usize, mut take: impl FnMut(&str, Statistics)) -> Result<(), Error> {
     table::each_row(&folder.path().join("summary.csv"), |row| {
         take(row.get(0).unwrap_or_default(), answer_of(row, before).unwrap_or_default());
     })
 }
 
 /// What a row says behind its first cells; `None` where the metric has no value.
-fn answer_of(row: &csv::StringRecord, before: usize) -> Option<Answer> {
+fn answer_of(row: &csv::StringRecord, before: usize) -> Option<Statistics> {
     let cell = |place: usize| row.get(before + place).filter(|cell| !cell.is_empty());
     let number = |place: usize| cell(place)?.parse::<f64>().ok();
     let interval = |low, high, method| Some(Interval { low: number(low)?, high: number(high)?, method });
@@ -118,7 +118,7 @@ fn answer_of(row: &csv::StringRecord, before: usize) -> Option<Answer> {
         q75: number(13)?,
         q95: number(14)?,
     };
-    Some(Answer { summary: Some(summary), median: interval(11, 12, Method::OrderStatistics) })
+    Some(Statistics { summary: Some(summary), median: interval(11, 12, Method::OrderStatistics) })
 }
 
 #[cfg(test)]
@@ -131,7 +131,7 @@ mod tests {
         let metric = registry.all().next().expect("there are metrics");
         for values in [vec![], vec![0.1], vec![0.3, 0.1, 1.0 / 3.0], (0..40).map(|n| f64::from(n) / 7.0).collect()] {
             for kind in [Kind::Mean, Kind::YesNo, Kind::Count] {
-                let answer = Answer::of(&mut values.clone(), kind);
+                let answer = Statistics::of(&mut values.clone(), kind);
                 let read = answer_of(&csv::StringRecord::from(row(metric, &answer)), 0);
                 assert_eq!(read.unwrap_or_default(), answer, "{values:?}");
             }

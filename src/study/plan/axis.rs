@@ -50,7 +50,7 @@ pub fn all_shown<'v>(paths: &[&str], values: impl Iterator<Item = &'v Value>) ->
 
 /// What an axis may be.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Levels {
+pub enum Domain {
     /// One of these.
     Listed(Vec<Value>),
     /// A number drawn from a law, and how it is written.
@@ -67,7 +67,7 @@ pub struct Axis {
     /// Place of the path in the experiment.
     pub span: Range<usize>,
     /// What may stand there.
-    pub levels: Levels,
+    pub levels: Domain,
 }
 
 /// Most values that a range may have.
@@ -80,7 +80,7 @@ impl Axis {
     /// What is wrong with it.
     pub fn read(document: &Document, path: &str, span: Range<usize>, node: &Node, above: &[Axis]) -> Result<Axis, Problems> {
         let levels = match node.get_ref() {
-            DeValue::Array(values) => Levels::Listed(values.iter().map(|node| value(document, node)).collect::<Result<_, _>>()?),
+            DeValue::Array(values) => Domain::Listed(values.iter().map(|node| value(document, node)).collect::<Result<_, _>>()?),
             DeValue::Table(table) => spread(document, node, table, above)?,
             DeValue::String(_) | DeValue::Integer(_) | DeValue::Float(_) | DeValue::Boolean(_) | DeValue::Datetime(_) => {
                 let problem = document.problem(Some(node.span()), "expected a list of values, a range or a law, found one value");
@@ -89,7 +89,7 @@ impl Axis {
                     .into());
             }
         };
-        if matches!(&levels, Levels::Listed(values) if values.is_empty()) {
+        if matches!(&levels, Domain::Listed(values) if values.is_empty()) {
             return Err(document.problem(Some(node.span()), "expected at least one value, found none").into());
         }
         Ok(Axis { path: path.to_owned(), span, levels })
@@ -97,7 +97,7 @@ impl Axis {
 
     /// The first value that is listed again.
     pub fn repeated(&self) -> Option<&Value> {
-        let Levels::Listed(values) = &self.levels else { return None };
+        let Domain::Listed(values) = &self.levels else { return None };
         let is_again = |(n, value): &(usize, &Value)| values[..*n].iter().any(|before| before.text == value.text);
         values.iter().enumerate().find(is_again).map(|(_, value)| value)
     }
@@ -108,9 +108,9 @@ impl Axis {
     /// In words, when the bounds leave no room there.
     pub fn at(&self, place: f64, above: &[Value]) -> Result<Value, String> {
         match &self.levels {
-            Levels::Listed(values) => Ok(at(place, values)),
-            Levels::Drawn(law, form) => Ok(form.value(law.quantile(place))),
-            Levels::Between(between) => between.at(place, above),
+            Domain::Listed(values) => Ok(at(place, values)),
+            Domain::Drawn(law, form) => Ok(form.value(law.quantile(place))),
+            Domain::Between(between) => between.at(place, above),
         }
     }
 }
@@ -167,7 +167,7 @@ struct Steps {
     step: Positive,
 }
 
-fn spread(document: &Document, node: &Node, table: &DeTable, above: &[Axis]) -> Result<Levels, Problems> {
+fn spread(document: &Document, node: &Node, table: &DeTable, above: &[Axis]) -> Result<Domain, Problems> {
     let (mut written, mut rest) = (DeTable::new(), DeTable::new());
     for (key, value) in table {
         let to = if ["whole", "unit"].contains(&key.get_ref().as_ref()) { &mut written } else { &mut rest };
@@ -177,18 +177,18 @@ fn spread(document: &Document, node: &Node, table: &DeTable, above: &[Axis]) -> 
     let part = |table| ValueDeserializer::from(toml::Spanned::new(node.span(), DeValue::Table(table)));
     let form = Form::deserialize(part(written)).map_err(worded)?;
     if between::refers(&rest) {
-        return Between::read(document, node, &rest, form, above).map(Levels::Between);
+        return Between::read(document, node, &rest, form, above).map(Domain::Between);
     }
     let is_range = ["from", "to", "step"].iter().any(|key| rest.contains_key(*key));
     if !is_range {
         let Law(law) = Law::deserialize(part(rest)).map_err(worded)?;
-        return Ok(Levels::Drawn(law, form));
+        return Ok(Domain::Drawn(law, form));
     }
     let Steps { from, to, step } = Steps::deserialize(part(rest)).map_err(worded)?;
     let values = stepped([from.0, to.0, step.0], form.unit).map_err(|message| {
         document.problem(Some(node.span()), message).hint("`{ from = 1, to = 5, step = 2 }` stands for 1, 3 and 5")
     })?;
-    Ok(Levels::Listed(values.map(|value| Value { span: Some(node.span()), ..value }).collect()))
+    Ok(Domain::Listed(values.map(|value| Value { span: Some(node.span()), ..value }).collect()))
 }
 
 /// The values from low to high in steps.
@@ -219,8 +219,8 @@ mod tests {
 
     fn texts(text: &str) -> Vec<String> {
         match read(text).unwrap_or_else(|problem| panic!("{problem}")).levels {
-            Levels::Listed(values) => values.into_iter().map(|value| value.text).collect(),
-            law @ (Levels::Drawn(..) | Levels::Between(_)) => panic!("{law:?}"),
+            Domain::Listed(values) => values.into_iter().map(|value| value.text).collect(),
+            law @ (Domain::Drawn(..) | Domain::Between(_)) => panic!("{law:?}"),
         }
     }
 

@@ -8,7 +8,7 @@
 //!
 //! The other axis stands above it in the same table. A design stays in the unit cube; bounds are applied after, row by row.
 
-use super::axis::{Axis, Form, Levels, Value, at, stepped};
+use super::axis::{Axis, Domain, Form, Value, at, stepped};
 use super::named;
 use folkmoot_model::scenario::{Document, Node, Problem, Problems, number};
 use toml::de::{DeTable, DeValue};
@@ -125,8 +125,8 @@ fn axis(word: &str, above: &[Axis]) -> Result<Bound, (String, &'static str)> {
     let found = named(word, &paths).map_err(|message| (message, "write more of the path"))?;
     let place = found.ok_or_else(|| (format!("there is no axis `{word}` above this one"), ABOVE))?;
     let in_numbers = match &above[place].levels {
-        Levels::Listed(values) => values.iter().all(|value| number(&value.shown()).is_some()),
-        Levels::Drawn(..) | Levels::Between(_) => true,
+        Domain::Listed(values) => values.iter().all(|value| number(&value.shown()).is_some()),
+        Domain::Drawn(..) | Domain::Between(_) => true,
     };
     if in_numbers {
         return Ok(Bound::Axis(place));

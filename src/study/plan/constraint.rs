@@ -6,13 +6,13 @@ use folkmoot_model::scenario::{NONE, number};
 /// `left relation right`.
 #[derive(Clone, Debug)]
 pub struct Constraint {
-    left: Side,
+    left: Operand,
     relation: fn(&f64, &f64) -> bool,
-    right: Side,
+    right: Operand,
 }
 
 #[derive(Clone, Debug)]
-enum Side {
+enum Operand {
     /// The axis of this number.
     Axis(usize),
     /// A quantity as [`number`] reads it.
@@ -34,23 +34,23 @@ impl Constraint {
     /// Whether the values of a point meet it; of a part that was taken out nothing is asked, and another value that is no number meets
     /// nothing.
     pub fn holds(&self, values: &[String]) -> bool {
-        let is_gone = |side: &Side| matches!(side, Side::Axis(idx) if values[*idx] == NONE);
+        let is_gone = |side: &Operand| matches!(side, Operand::Axis(idx) if values[*idx] == NONE);
         if is_gone(&self.left) || is_gone(&self.right) {
             return true;
         }
-        let value = |side: &Side| match side {
-            Side::Axis(idx) => number(&values[*idx]),
-            Side::Number(number) => Some(*number),
+        let value = |side: &Operand| match side {
+            Operand::Axis(idx) => number(&values[*idx]),
+            Operand::Number(number) => Some(*number),
         };
         value(&self.left).zip(value(&self.right)).is_some_and(|(left, right)| (self.relation)(&left, &right))
     }
 }
 
-fn side(word: &str, paths: &[&str]) -> Result<Side, String> {
+fn side(word: &str, paths: &[&str]) -> Result<Operand, String> {
     if let Some(axis) = named(word, paths)? {
-        return Ok(Side::Axis(axis));
+        return Ok(Operand::Axis(axis));
     }
-    number(word.trim_matches('"')).map(Side::Number).ok_or_else(|| format!("`{word}` is neither an axis nor a number"))
+    number(word.trim_matches('"')).map(Operand::Number).ok_or_else(|| format!("`{word}` is neither an axis nor a number"))
 }
 
 #[cfg(test)]

@@ -1,6 +1,6 @@
 //! A design: which combinations of values are tried.
 
-use super::axis::{Axis, Levels, Value};
+use super::axis::{Axis, Domain, Value};
 use super::cube::{self, DIMENSIONS, Sample, Source};
 use serde::Deserialize;
 
@@ -145,9 +145,9 @@ fn even(n: usize, dimensions: usize) -> Result<usize, Wrong> {
 /// The values of an axis that has a list.
 fn listed(axis: &Axis) -> Result<&[Value], Wrong> {
     match &axis.levels {
-        Levels::Listed(values) => Ok(values),
-        Levels::Drawn(..) => Err(drawn(axis)),
-        Levels::Between(_) => {
+        Domain::Listed(values) => Ok(values),
+        Domain::Drawn(..) => Err(drawn(axis)),
+        Domain::Between(_) => {
             let message = format!("the values of `{}` depend on another axis, and `zip` takes lists", axis.path);
             Err((message, "`grid` takes every value with every other; `table` takes rows as they are"))
         }
@@ -167,11 +167,11 @@ fn grid(axes: &[Axis]) -> Result<Vec<Vec<Value>>, Wrong> {
         let mut longer = Vec::new();
         for setting in settings {
             let values = match &axis.levels {
-                Levels::Between(between) => {
+                Domain::Between(between) => {
                     let values = between.values(&setting).map_err(|wrong| no_room(axis, axes, &setting, &wrong))?;
                     Some(values).filter(|values| !values.is_empty()).ok_or_else(|| drawn(axis))?
                 }
-                Levels::Listed(_) | Levels::Drawn(..) => listed(axis)?.to_vec(),
+                Domain::Listed(_) | Domain::Drawn(..) => listed(axis)?.to_vec(),
             };
             few(longer.len() + values.len(), axes)?;
             longer.extend(values.iter().map(|value| setting.iter().chain([value]).cloned().collect::<Vec<Value>>()));
@@ -196,7 +196,7 @@ mod tests {
 
     fn axis(path: &str, values: &[&str]) -> Axis {
         let value = |text: &&str| Value { text: (*text).to_owned(), span: None };
-        Axis { path: path.to_owned(), span: 0..0, levels: Levels::Listed(values.iter().map(value).collect()) }
+        Axis { path: path.to_owned(), span: 0..0, levels: Domain::Listed(values.iter().map(value).collect()) }
     }
 
     fn texts(design: &Design, axes: &[Axis]) -> Vec<String> {
@@ -215,7 +215,7 @@ mod tests {
     #[test]
     fn what_does_not_fit_is_refused() {
         let axes = [axis("a", &["1", "2"]), axis("b", &["x", "y", "z"])];
-        let levels = Levels::Drawn(folkmoot_model::scenario::Distribution::Fixed(1.0), crate::plan::axis::Form::default());
+        let levels = Domain::Drawn(folkmoot_model::scenario::Distribution::Fixed(1.0), crate::plan::axis::Form::default());
         let drawn = Axis { levels, ..axis("c", &[]) };
         let message = |design: &Design, axes: &[Axis]| design.settings(axes, 1).expect_err("it does not fit").0;
         assert_eq!(message(&Design::Zip, &axes), "expected axes of equal length, found 2 values and 3");

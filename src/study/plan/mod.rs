@@ -33,7 +33,7 @@ pub use copies::{EXPERIMENT, SCENARIO};
 pub use design::Design;
 pub use file::{Instead, is_experiment};
 pub use names::{called, ends_in, named, short, two_words};
-pub use points::{Head, Plan, Point, REPORTED};
+pub use points::{AxisHead, Plan, Point, REPORTED};
 pub use provenance::{Group, Provenance, Way};
 pub use replicates::{Replicates, Target};
 pub use role::Role;

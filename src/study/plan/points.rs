@@ -17,7 +17,7 @@ use std::path::Path;
 
 /// An axis of a plan.
 #[derive(Clone, Debug)]
-pub struct Head {
+pub struct AxisHead {
     /// Dotted path.
     pub path: String,
     /// The shortest end of the path that no other axis has.
@@ -55,7 +55,7 @@ pub struct Plan {
     /// The scenario without any axis.
     pub base: Scenario,
     /// Levers, then worlds.
-    pub axes: Vec<Head>,
+    pub axes: Vec<AxisHead>,
     /// The points in order: levers first, each in every world.
     pub points: Vec<Point>,
     /// Point of each row of the design.
@@ -79,7 +79,7 @@ pub struct Plan {
 }
 
 /// One setting of all axes before it is read.
-pub struct Setting<'v> {
+pub struct Combination<'v> {
     pub values: Vec<&'v Value>,
     pub shown: Vec<String>,
     lever: usize,
@@ -170,13 +170,13 @@ impl Plan {
         let mut places: BTreeMap<String, usize> = BTreeMap::new();
         let mut problems = Vec::new();
         let paths: Vec<&str> = experiment.axes().map(|axis| axis.path.as_str()).collect();
-        let settings: Vec<Setting> = crossed(&paths, &levers, &worlds)
+        let settings: Vec<Combination> = crossed(&paths, &levers, &worlds)
             .filter(|setting| constraints.iter().all(|constraint| constraint.holds(&setting.shown)))
             .collect();
         refuse_runs(document, settings.len(), self.replicates.most())?;
         for settings in settings.chunks(READ_AT_ONCE) {
             // Reading takes a millisecond each, and there may be thousands.
-            let one = |setting: &Setting| point(experiment, &setting.values, seeds.at(setting.lever, setting.world));
+            let one = |setting: &Combination| point(experiment, &setting.values, seeds.at(setting.lever, setting.world));
             let read: Vec<_> = settings.par_iter().map(one).collect();
             for (setting, read) in settings.iter().zip(read) {
                 let (scenario, id) = match read {
@@ -205,7 +205,7 @@ impl Plan {
             }
         }
         if problems.is_empty() && self.points.is_empty() {
-            problems.push(none_left(experiment, &constraints, &crossed(&paths, &levers, &worlds).collect::<Vec<Setting>>()));
+            problems.push(none_left(experiment, &constraints, &crossed(&paths, &levers, &worlds).collect::<Vec<Combination>>()));
         }
         if problems.is_empty() && self.n_too_large() == self.points.len() {
             let first = self.points[0].scenario.too_large.iter().map(|problem| Problem::clone(problem));
@@ -301,12 +301,12 @@ impl Plan {
 }
 
 /// Every setting of the levers in every world.
-fn crossed<'v>(paths: &[&str], levers: &'v [Vec<Value>], worlds: &'v [Vec<Value>]) -> impl Iterator<Item = Setting<'v>> {
+fn crossed<'v>(paths: &[&str], levers: &'v [Vec<Value>], worlds: &'v [Vec<Value>]) -> impl Iterator<Item = Combination<'v>> {
     levers.iter().enumerate().flat_map(move |(lever, chosen)| {
         worlds.iter().enumerate().map(move |(world, there)| {
             let values: Vec<&Value> = chosen.iter().chain(there).collect();
             let shown = all_shown(paths, values.iter().copied());
-            Setting { values, shown, lever, world }
+            Combination { values, shown, lever, world }
         })
     })
 }
@@ -314,7 +314,7 @@ fn crossed<'v>(paths: &[&str], levers: &'v [Vec<Value>], worlds: &'v [Vec<Value>
 /// What is reported where the experiment does not say: both errors, delay and power.
 pub const REPORTED: [&str; 4] = ["harm_passed_share", "good_blocked_share", "delay_median_days", "decisive_share_top"];
 
-fn heads(experiment: &Experiment, base: &Scenario) -> Result<Vec<Head>, Problems> {
+fn heads(experiment: &Experiment, base: &Scenario) -> Result<Vec<AxisHead>, Problems> {
     let paths: Vec<&str> = experiment.axes().map(|axis| axis.path.as_str()).collect();
     let mut names = base.names.clone();
     for (end, name) in &experiment.top.names {
@@ -325,8 +325,12 @@ fn heads(experiment: &Experiment, base: &Scenario) -> Result<Vec<Head>, Problems
         names.insert(end.get_ref().clone(), name.clone());
     }
     let roles = experiment.levers.axes.iter().map(|_| Role::Lever).chain(std::iter::repeat(Role::World));
-    let head =
-        |((path, name), role): ((&&str, String), Role)| Head { path: (*path).to_owned(), short: short(path, &paths), name, role };
+    let head = |((path, name), role): ((&&str, String), Role)| AxisHead {
+        path: (*path).to_owned(),
+        short: short(path, &paths),
+        name,
+        role,
+    };
     Ok(paths.iter().zip(called(&paths, &names)).zip(roles).map(head).collect())
 }
 

@@ -79,14 +79,14 @@ impl Provenance {
 
 const AGAIN: &str = "`folkmoot sweep EXPERIMENT --force` makes the tables anew";
 
-type Settings = Vec<Vec<Value>>;
+type DesignRows = Vec<Vec<Value>>;
 
-fn settings(section: &Section, seed: u64, path: &Path) -> Result<Settings, Error> {
+fn settings(section: &Section, seed: u64, path: &Path) -> Result<DesignRows, Error> {
     section.design.settings(&section.axes, seed).map_err(|(found, _)| refusal(path, found, "the design of the sweep", AGAIN))
 }
 
 /// Each setting of the levers meets each world; refuses rows that say otherwise.
-fn compare(rows: &[&[String]], [levers, worlds]: &[Settings; 2], paths: &[&str], path: &Path) -> Result<(), Error> {
+fn compare(rows: &[&[String]], [levers, worlds]: &[DesignRows; 2], paths: &[&str], path: &Path) -> Result<(), Error> {
     let all = levers.len() * worlds.len();
     if rows.len() != all {
         let found = format!("{} of its {all} rows", rows.len());
@@ -104,7 +104,7 @@ fn compare(rows: &[&[String]], [levers, worlds]: &[Settings; 2], paths: &[&str],
 }
 
 /// The rows of the designed table, for each setting of the other.
-fn groups(experiment: &Experiment, [levers, worlds]: &[Settings; 2], is_levers: bool) -> Vec<Group> {
+fn groups(experiment: &Experiment, [levers, worlds]: &[DesignRows; 2], is_levers: bool) -> Vec<Group> {
     let (others, section) = if is_levers { (worlds, &experiment.worlds) } else { (levers, &experiment.levers) };
     let n = worlds.len();
     let group = |(place, values): (usize, &Vec<Value>)| {

@@ -109,7 +109,7 @@ impl Target {
 /// The table, word for word.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Table {
+struct TargetTable {
     min: u64,
     max: u64,
     batch: Option<u64>,
@@ -124,7 +124,7 @@ struct Until {
     level: Option<Positive>,
 }
 
-impl Table {
+impl TargetTable {
     fn meaning<E: Error>(self) -> Result<Replicates, E> {
         let level = self.until.level.map_or(0.95, |level| level.0);
         let batch = self.batch.unwrap_or((self.min / 2).max(1));
@@ -154,7 +154,7 @@ impl<'de> Deserialize<'de> for Replicates {
                 n.map(Replicates::Fixed).ok_or_else(|| E::custom("expected a whole number of replicates from 1"))
             }
             fn visit_map<A: MapAccess<'de>>(self, map: A) -> Result<Replicates, A::Error> {
-                Table::deserialize(MapAccessDeserializer::new(map))?.meaning()
+                TargetTable::deserialize(MapAccessDeserializer::new(map))?.meaning()
             }
         }
         deserializer.deserialize_any(Either)

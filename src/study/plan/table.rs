@@ -1,6 +1,6 @@
 //! A design from a table: the header names paths, each row is a setting.
 
-use super::axis::{Axis, Levels, Value};
+use super::axis::{Axis, Domain, Value};
 use super::file::read_or;
 use folkmoot_base::text::unguarded;
 use folkmoot_model::scenario::{Problem, Problems};
@@ -37,7 +37,7 @@ pub fn read(path: &Path, span: &Range<usize>) -> Result<Table, Problems> {
     if rows.is_empty() {
         return Err(Problem::of_file(&shown, "expected at least one row of values, found none").into());
     }
-    let axis = |path: &str| Axis { path: path.to_owned(), span: span.clone(), levels: Levels::Listed(Vec::new()) };
+    let axis = |path: &str| Axis { path: path.to_owned(), span: span.clone(), levels: Domain::Listed(Vec::new()) };
     Ok((header.iter().map(axis).collect(), rows))
 }
 

@@ -1,9 +1,9 @@
 //! What is wrong with an experiment as a whole, said where the experiment says it.
 
-use super::axis::{Form, Levels, Value};
+use super::axis::{Domain, Form, Value};
 use super::constraint::Constraint;
 use super::file::{Experiment, Instead};
-use super::points::Setting;
+use super::points::Combination;
 use folkmoot_model::scenario::{Document, MOST_RUNS, Problem, Problems};
 use std::cmp::Reverse;
 
@@ -18,7 +18,7 @@ pub fn refuse_two_seeds(experiment: &Experiment, instead: Instead) -> Result<(),
 }
 
 /// The problem of constraints that no point meets, at the one that leaves out the most.
-pub fn none_left(experiment: &Experiment, constraints: &[Constraint], all: &[Setting]) -> Problem {
+pub fn none_left(experiment: &Experiment, constraints: &[Constraint], all: &[Combination]) -> Problem {
     let n = all.len();
     let left_out = |at: usize| all.iter().filter(|setting| !constraints[at].holds(&setting.shown)).count();
     let worst = (0..constraints.len()).map(|at| (left_out(at), at)).max_by_key(|(count, at)| (*count, Reverse(*at)));
@@ -53,7 +53,7 @@ pub fn tell(problems: &mut Vec<Problem>, found: Problems, experiment: &Experimen
                 }
                 let said = experiment.document.problem(Some(span), problem.message.clone());
                 let hint = match axis.levels {
-                    Levels::Drawn(_, Form { whole: false, unit: Some(_) }) if !in_path => {
+                    Domain::Drawn(_, Form { whole: false, unit: Some(_) }) if !in_path => {
                         Some("add `whole = true` to the law: such numbers have no fractions".to_owned())
                     }
                     _ => problem.hint.clone(),

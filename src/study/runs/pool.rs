@@ -138,11 +138,11 @@ where
 struct Desk<T> {
     jobs: Range<u64>,
     ahead: u64,
-    state: Mutex<State<T>>,
+    state: Mutex<Queue<T>>,
     changed: Condvar,
 }
 
-struct State<T> {
+struct Queue<T> {
     /// Jobs started.
     claimed: u64,
     /// Jobs handed on.
@@ -157,7 +157,7 @@ struct State<T> {
 
 impl<T> Desk<T> {
     fn new(jobs: Range<u64>, working: usize, ahead: u64) -> Desk<T> {
-        let state = State { claimed: 0, handed_on: 0, waiting: BTreeMap::new(), closed: false, working };
+        let state = Queue { claimed: 0, handed_on: 0, waiting: BTreeMap::new(), closed: false, working };
         Desk { jobs, ahead, state: Mutex::new(state), changed: Condvar::new() }
     }
 
@@ -166,11 +166,11 @@ impl<T> Desk<T> {
     }
 
     /// A panic elsewhere leaves the state whole: nothing under the lock panics.
-    fn lock(&self) -> MutexGuard<'_, State<T>> {
+    fn lock(&self) -> MutexGuard<'_, Queue<T>> {
         self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    fn wait<'g>(&self, state: MutexGuard<'g, State<T>>) -> MutexGuard<'g, State<T>> {
+    fn wait<'g>(&self, state: MutexGuard<'g, Queue<T>>) -> MutexGuard<'g, Queue<T>> {
         self.changed.wait(state).unwrap_or_else(PoisonError::into_inner)
     }
 
@@ -220,7 +220,7 @@ impl<T> Desk<T> {
     }
 
     /// Changes the state and tells all who wait for that.
-    fn change(&self, change: impl FnOnce(&mut State<T>)) {
+    fn change(&self, change: impl FnOnce(&mut Queue<T>)) {
         change(&mut self.lock());
         self.changed.notify_all();
     }

@@ -2,19 +2,19 @@
 
 use super::{Report, words};
 use crate::cli::words::in_json;
-use crate::experiment::tornado::{Bar, End, Outcome};
+use crate::experiment::tornado::{Outcome, Swing, SwingEnd};
 use crate::runs::MODEL_VERSION;
 use serde_json::{Value, json};
 
 /// The whole as one JSON object, with a line end.
 pub fn object(report: &Report) -> String {
     let path = |&idx: &usize| report.assumptions[idx].path.clone();
-    let end = |end: &End| {
+    let end = |end: &SwingEnd| {
         let (low, high) = end.paired.interval.map(|interval| (interval.low, interval.high)).unzip();
         json!({ "measure": end.side.name(), "at": end.to, "n": end.paired.n, "estimate": end.paired.difference,
             "low": low, "high": high, "p_holm": end.p_holm })
     };
-    let bar = |bar: &Bar| {
+    let bar = |bar: &Swing| {
         let said = &report.assumptions[bar.assumption];
         let ends: Vec<Value> = bar.ends.iter().map(end).collect();
         json!({ "input": said.path, "value": said.shown(), "set": said.by_author, "told": bar.told(), "ends": ends })

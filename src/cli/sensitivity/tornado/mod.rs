@@ -9,7 +9,7 @@ use crate::cli::line::Line;
 use crate::cli::progress::over_versions;
 use crate::cli::{Failure, conducting, results, scenario, talk};
 use crate::experiment::estimates;
-use crate::experiment::tornado::{Request, Tornado, tornado};
+use crate::experiment::tornado::{Tornado, TornadoRequest, tornado};
 use crate::folder::{SENSITIVITY, WRITTEN};
 use crate::metrics::Columns;
 use crate::plan::REPORTED;
@@ -46,7 +46,7 @@ pub fn of_scenario(args: &Args) -> Result<ExitCode, Failure> {
     refuse_strangers(&out)?;
     let replicates = args.replicates.unwrap_or(REPLICATES);
     let threads = conducting::threads(args.threads);
-    let request = Request { scenario: &scenario, assumptions: &assumptions, metrics: &metrics, replicates, threads };
+    let request = TornadoRequest { scenario: &scenario, assumptions: &assumptions, metrics: &metrics, replicates, threads };
     conducting::begin();
     let found = over_versions(|seen| tornado(&request, &conducting::STOP, seen))?.ok_or_else(conducting::gone)?;
     let again = line(args, &scenario, replicates);

@@ -2,7 +2,7 @@
 
 use super::{Report, words};
 use crate::cli::figures::{apart, behind, factor, full};
-use crate::experiment::tornado::{Bar, End, Outcome, Side};
+use crate::experiment::tornado::{Direction, Outcome, Swing, SwingEnd};
 use crate::export::{self, BarEnd, Chart, Picture, Ranking};
 use crate::plan::called;
 use crate::text::capital;
@@ -15,13 +15,13 @@ pub fn of<'t>(report: &'t Report) -> Picture<'t> {
     let of = |outcome: &Outcome| {
         let unit = outcome.metric.unit;
         let factor = factor(unit);
-        let end = |end: &End| BarEnd {
+        let end = |end: &SwingEnd| BarEnd {
             value: factor * end.paired.difference,
             interval: end.paired.interval.map(|interval| (factor * interval.low, factor * interval.high)),
             to: end.to.clone(),
-            is_double: end.side == Side::Double,
+            is_double: end.side == Direction::Double,
         };
-        let bar = |bar: &Bar| {
+        let bar = |bar: &Swing| {
             let said = &report.assumptions[bar.assumption];
             export::Bar { name: format!("{} = {}", name(report, bar), said.shown()), ends: bar.ends.iter().map(end).collect() }
         };
@@ -51,7 +51,7 @@ fn title(report: &Report) -> String {
 }
 
 /// What people call the number of a bar.
-fn name(report: &Report, bar: &Bar) -> String {
+fn name(report: &Report, bar: &Swing) -> String {
     let paths: Vec<&str> = report.assumptions.iter().map(|said| said.path.as_str()).collect();
     called(&paths, &report.scenario.names).swap_remove(bar.assumption)
 }

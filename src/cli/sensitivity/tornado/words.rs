@@ -3,7 +3,7 @@
 use super::Report;
 use crate::cli::figures::{aligned, apart, behind, count, full, value};
 use crate::cli::telling::wrapped;
-use crate::experiment::tornado::{Bar, End, Outcome};
+use crate::experiment::tornado::{Outcome, Swing, SwingEnd};
 use crate::metrics::Unit;
 use crate::stats::Interval;
 
@@ -52,11 +52,11 @@ pub fn in_words(report: &Report, all: bool) -> String {
 /// The answer in one line.
 pub fn sentence(report: &Report, outcome: &Outcome) -> String {
     let id = &outcome.metric.id;
-    let sure: Vec<&Bar> = outcome.bars.iter().filter(|bar| bar.told()).collect();
+    let sure: Vec<&Swing> = outcome.bars.iter().filter(|bar| bar.told()).collect();
     let Some((first, rest)) = sure.split_first() else {
         return format!("{id} hangs on none of the {} numbers by more than chance\n", report.assumptions.len());
     };
-    let name = |bar: &&Bar| report.assumptions[bar.assumption].path.clone();
+    let name = |bar: &&Swing| report.assumptions[bar.assumption].path.clone();
     let unit = outcome.metric.unit;
     let ends: Vec<String> =
         first.ends.iter().map(|end| format!("{}{} at {}", signed(unit, end.paired.difference), apart(unit), end.to)).collect();
@@ -87,7 +87,7 @@ fn table(report: &Report, outcome: &Outcome) -> String {
     format!("{}, {base} as it is{points}\n{}{more}", outcome.metric.id, aligned(rows))
 }
 
-fn shown(unit: Unit, end: &End) -> String {
+fn shown(unit: Unit, end: &SwingEnd) -> String {
     let interval = |Interval { low, high, .. }| format!(" ({} to {})", signed(unit, low), signed(unit, high));
     format!("{}: {}{}", end.to, signed(unit, end.paired.difference), end.paired.interval.map_or_else(String::new, interval))
 }

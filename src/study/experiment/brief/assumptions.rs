@@ -4,7 +4,7 @@
 //! that has them.
 
 use super::asking::{Asker, KNOWN, MANY, MUCH, QUESTIONS, SHARE, Topic};
-use crate::experiment::tornado::{Side, moved_together};
+use crate::experiment::tornado::{Direction, moved_together};
 use folkmoot_model::scenario::{Body, Said, Scenario};
 use std::collections::BTreeSet;
 
@@ -17,7 +17,7 @@ pub struct Supposition {
 }
 
 /// A question with its steps in order; the assumption itself stands between them.
-pub struct Question {
+pub struct Premise {
     /// The question.
     pub ask: String,
     /// A supposition, with `{}` for the answer.
@@ -32,7 +32,7 @@ pub struct Question {
     pub above: Vec<Supposition>,
 }
 
-impl Question {
+impl Premise {
     /// What is supposed, the lowest first.
     pub fn supposed(&self) -> impl Iterator<Item = &Supposition> + Clone {
         self.below.iter().chain(&self.above)
@@ -42,8 +42,8 @@ impl Question {
 /// All questions that rule sets raise, each with the numbers of each of them; `numbers` holds those of each scenario.
 ///
 /// * `deciding`: by rule set, the group that has the last word on most.
-pub fn questions(scenarios: &[Scenario], numbers: &[Vec<Said>], deciding: &[Option<usize>]) -> Vec<Question> {
-    let mut all: Vec<Question> = how_many_are_dishonest(scenarios).into_iter().collect();
+pub fn questions(scenarios: &[Scenario], numbers: &[Vec<Said>], deciding: &[Option<usize>]) -> Vec<Premise> {
+    let mut all: Vec<Premise> = how_many_are_dishonest(scenarios).into_iter().collect();
     all.extend(how_well_they_understand(scenarios, numbers, deciding));
     let mut left: Vec<Vec<&Said>> =
         numbers.iter().map(|of| of.iter().filter(|said| is_assumption(&said.path)).collect()).collect();
@@ -51,7 +51,7 @@ pub fn questions(scenarios: &[Scenario], numbers: &[Vec<Said>], deciding: &[Opti
         let is_asked = |said: &&Said| paths.iter().any(|pattern| fits(pattern, &said.path));
         let own: Vec<Vec<&Said>> = left.iter_mut().map(|left| left.extract_if(.., |said| is_asked(said)).collect()).collect();
         let asked = question([*ask, *when].map(str::to_owned), scenarios, &own, *words);
-        all.extend(asked.map(|question| Question { asker: *asker, ..question }));
+        all.extend(asked.map(|question| Premise { asker: *asker, ..question }));
     }
     // What is left is asked by its name, all numbers that are called so together.
     let names: BTreeSet<String> = left.iter().flatten().map(|said| name(&said.path)).collect();
@@ -106,16 +106,16 @@ fn share<'t>(mut texts: impl Iterator<Item = &'t str>) -> Option<String> {
         .then(|| if is_all { "all".to_owned() } else { format!("{} %", folkmoot_model::story::words::number(percent)) })
 }
 
-fn question([ask, when]: [String; 2], scenarios: &[Scenario], numbers: &[Vec<&Said>], words: [&str; 2]) -> Option<Question> {
+fn question([ask, when]: [String; 2], scenarios: &[Scenario], numbers: &[Vec<&Said>], words: [&str; 2]) -> Option<Premise> {
     let own: Vec<String> = numbers.iter().flatten().map(|said| said.with(said.number)).collect();
     let own = share(own.iter().map(String::as_str)).filter(|_| words == SHARE);
-    let step = |(side, words): (Side, &str)| {
+    let step = |(side, words): (Direction, &str)| {
         let of = |(scenario, said): (&Scenario, &Vec<&Said>)| moved_together(scenario, said, side);
         let moved: Vec<Option<(Vec<String>, Scenario)>> = scenarios.iter().zip(numbers).map(of).collect();
         let texts = || moved.iter().flatten().flat_map(|(texts, _)| texts).map(String::as_str);
         let words = match own.as_ref().and_then(|_| share(texts())) {
             Some(share) => share,
-            None if words == SHARE[0] => MUCH[usize::from(side == Side::Double)].to_owned(),
+            None if words == SHARE[0] => MUCH[usize::from(side == Direction::Double)].to_owned(),
             None => words.to_owned(),
         };
         let is_moved = moved.iter().any(Option::is_some);
@@ -126,14 +126,14 @@ fn question([ask, when]: [String; 2], scenarios: &[Scenario], numbers: &[Vec<&Sa
         is_moved.then_some(Supposition { words, scenarios })
     };
     let [below, above] =
-        [(Side::Half, words[0]), (Side::Double, words[1])].map(|side| step(side).into_iter().collect::<Vec<_>>());
+        [(Direction::Half, words[0]), (Direction::Double, words[1])].map(|side| step(side).into_iter().collect::<Vec<_>>());
     let assumed = own.as_ref().map_or_else(|| "as assumed".to_owned(), |own| format!("{own} (assumed)"));
-    (!below.is_empty() || !above.is_empty()).then_some(Question { ask, when, asker: Asker::Modeller, assumed, below, above })
+    (!below.is_empty() || !above.is_empty()).then_some(Premise { ask, when, asker: Asker::Modeller, assumed, below, above })
 }
 
 /// How well each group understands that has the last word on most under a rule set: everybody may be wrong as often without a difference
 /// between rule sets, and one group alone makes it.
-fn how_well_they_understand(scenarios: &[Scenario], numbers: &[Vec<Said>], deciding: &[Option<usize>]) -> Vec<Question> {
+fn how_well_they_understand(scenarios: &[Scenario], numbers: &[Vec<Said>], deciding: &[Option<usize>]) -> Vec<Premise> {
     let of = |(scenario, group): (&Scenario, &Option<usize>)| {
         group.map(|group| (scenario.groups[group].name.clone(), scenario.people(group), among(scenario, group)))
     };
@@ -150,7 +150,7 @@ fn how_well_they_understand(scenarios: &[Scenario], numbers: &[Vec<Said>], decid
             format!("the {people}{part} understand{s} {{}} of a request"),
         ];
         let question = question(words, scenarios, &own, SHARE)?;
-        Some(Question { asker: Asker::Member, ..question })
+        Some(Premise { asker: Asker::Member, ..question })
     };
     groups.into_iter().filter_map(asked).collect()
 }
@@ -167,7 +167,7 @@ fn among(scenario: &Scenario, group: usize) -> String {
 const FEW: u32 = 5;
 
 /// How many are dishonest, under every rule set that has such people: each number of a small group, else half and twice as many.
-fn how_many_are_dishonest(scenarios: &[Scenario]) -> Option<Question> {
+fn how_many_are_dishonest(scenarios: &[Scenario]) -> Option<Premise> {
     let insiders = |scenario: &Scenario| {
         let (group, seats) = scenario.organisation.adversary.as_ref()?.insiders;
         Some((scenario.people(group.idx()), scenario.groups[group.idx()].count, seats))
@@ -206,7 +206,7 @@ fn how_many_are_dishonest(scenarios: &[Scenario]) -> Option<Question> {
         steps.dedup();
         steps.into_iter().filter_map(step).collect()
     };
-    Some(Question {
+    Some(Premise {
         ask: format!("How many{of} steal?"),
         when: format!("{{}}{of} steal"),
         asker: Asker::Board,

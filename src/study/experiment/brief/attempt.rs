@@ -1,6 +1,6 @@
 //! One dishonest request under every rule set: a typical one of those that end otherwise, never the most dramatic.
 
-use super::Request;
+use super::BriefRequest;
 use crate::error::Error;
 use crate::runs::{Pool, Worker};
 use folkmoot_base::rules::route::{Ending, Stage};
@@ -66,7 +66,7 @@ type Requests = BTreeMap<u32, Encounter>;
 ///
 /// # Errors
 /// When the machine has no room for the runs.
-pub fn find(request: &Request, stop: &AtomicBool) -> Result<Option<Attempt>, Error> {
+pub fn find(request: &BriefRequest, stop: &AtomicBool) -> Result<Option<Attempt>, Error> {
     let scenarios = request.scenarios;
     if scenarios.iter().any(|scenario| scenario.organisation.adversary.is_none()) {
         return Ok(None);
@@ -86,8 +86,8 @@ pub fn find(request: &Request, stop: &AtomicBool) -> Result<Option<Attempt>, Err
     for (replicate, lived) in met.iter().enumerate() {
         let [first, others @ ..] = lived.as_slice() else { return Ok(None) };
         for (arrival, seen) in first {
-            let twins: Option<Vec<&Encounter>> = others.iter().map(|of| of.get(arrival)).collect();
-            let all: Vec<&Encounter> = std::iter::once(seen).chain(twins.into_iter().flatten()).collect();
+            let counterparts: Option<Vec<&Encounter>> = others.iter().map(|of| of.get(arrival)).collect();
+            let all: Vec<&Encounter> = std::iter::once(seen).chain(counterparts.into_iter().flatten()).collect();
             let ends: Vec<End> = all.iter().filter_map(|seen| seen.end.clone()).collect();
             if ends.len() < scenarios.len() {
                 continue;

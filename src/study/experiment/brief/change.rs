@@ -1,16 +1,16 @@
 //! The small change of a rule that makes the choice hold where an assumption would turn it.
 
 use super::trials::{Row, Trials};
-use super::{CLOSELY, Request, Switch, bounds};
+use super::{BriefRequest, CLOSELY, Switch, bounds};
 use crate::error::Error;
-use crate::experiment::tornado::{Side, moved_together};
+use crate::experiment::tornado::{Direction, moved_together};
 use folkmoot_model::scenario::{Said, Scenario};
 use folkmoot_model::story::rules;
 use std::ops::Range;
 
 /// One step of one rule of the rule set to choose.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Change {
+pub struct Remedy {
     /// The rule as it is, and as it becomes, in sentences.
     pub rule: [String; 2],
     /// Number of the switch that it removes.
@@ -33,12 +33,12 @@ pub type Live<'a> = dyn FnMut(&[Scenario], Range<u64>) -> Result<Option<Trials>,
 /// # Errors
 /// When the machine has no room for the runs.
 pub fn find(
-    request: &Request,
+    request: &BriefRequest,
     best: usize,
     (number, switch): (usize, &Switch),
     supposed: &[Scenario],
     live: &mut Live,
-) -> Result<Option<Change>, Error> {
+) -> Result<Option<Remedy>, Error> {
     let other = switch.steps[switch.nearest].best;
     // Changes that seem to help, by the wait with the other assumption.
     let mut candidates = Vec::new();
@@ -68,7 +68,7 @@ pub fn find(
         if let [Some(before), Some(after)] = wait {
             let taken = |trials: &Trials, set: usize| trials.typical(set, Row::Taken).unwrap_or(0.0);
             let (supposed, taken) = ([2, 0].map(|set| taken(&found, set)), [0, 1].map(|set| taken(&now, set)));
-            return Ok(Some(Change { rule, switch: number, taken, supposed, wait: [before, after] }));
+            return Ok(Some(Remedy { rule, switch: number, taken, supposed, wait: [before, after] }));
         }
     }
     Ok(None)
@@ -90,7 +90,7 @@ fn steps<'a>(
         read.map_or(usize::MAX, |(_, warnings)| warnings.len())
     };
     let usual = warnings(as_assumed);
-    of_rules.flat_map(|said| [Side::Half, Side::Double].map(|side| (said, side))).filter_map(move |(said, side)| {
+    of_rules.flat_map(|said| [Direction::Half, Direction::Double].map(|side| (said, side))).filter_map(move |(said, side)| {
         let [one, other] = [as_assumed, supposed].map(|scenario| moved_together(scenario, &[said], side).map(|(_, other)| other));
         let (one, other) = one.zip(other).filter(|(one, _)| warnings(one) <= usual)?;
         let after = rules(&one);

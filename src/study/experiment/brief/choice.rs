@@ -17,7 +17,7 @@ const FEWEST: usize = 20;
 
 /// What is chosen, and how sure that is as far as luck goes.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Choice {
+pub struct Recommendation {
     /// The rule set.
     pub best: usize,
     /// The next best.
@@ -44,7 +44,7 @@ impl Trials {
     }
 
     /// The rule set to choose.
-    pub fn choice(&self) -> Choice {
+    pub fn choice(&self) -> Recommendation {
         let (n, sets) = (self.n(), self.sets());
         let matters = ORDER.map(|row| self.matters(row));
         let means = self.means(0..n);
@@ -63,7 +63,7 @@ impl Trials {
         let rival = others().max_by_key(|set| times[*set]).filter(|set| times[*set] > 0 && !is_sure);
         let next = rival.or_else(|| (sets > 1).then(|| first(&means, &matters, others()))).unwrap_or(best);
         let is_out = (0..sets).map(|set| n >= FEWEST && share(set) <= 1.0 - LEVEL).collect();
-        Choice { best, next, is_sure, is_out }
+        Recommendation { best, next, is_sure, is_out }
     }
 
     /// The first row in which one rule set is better than another by enough to decide.

@@ -21,12 +21,12 @@ mod votes;
 
 pub use asking::Asker;
 pub use attempt::{Attempt, End};
-pub use change::Change;
-pub use choice::Choice;
+pub use change::Remedy;
+pub use choice::Recommendation;
 pub use trials::{Means, Row, Trials};
 
 use crate::error::Error;
-use assumptions::{Question, questions};
+use assumptions::{Premise, questions};
 use folkmoot_base::stats::Paired;
 use folkmoot_model::scenario::{Said, Scenario};
 use std::ops::Range;
@@ -36,7 +36,7 @@ use std::sync::atomic::AtomicBool;
 pub const LEVEL: f64 = 0.95;
 
 /// What is compared, and how closely.
-pub struct Request<'a> {
+pub struct BriefRequest<'a> {
     /// The rule sets; all have the same seed.
     pub scenarios: &'a [Scenario],
     /// The numbers of each.
@@ -54,7 +54,7 @@ pub struct Brief {
     /// The rule sets as they are.
     pub trials: Trials,
     /// Which of them to choose.
-    pub choice: Choice,
+    pub choice: Recommendation,
     /// By rule set and group, its share of the votes that have the last word on the first day, counted by the money that is asked for, and of
     /// the cases in which a seat turns that vote.
     pub first_day: Vec<Vec<[Option<f64>; 2]>>,
@@ -63,7 +63,7 @@ pub struct Brief {
     /// Those of which an answer turns the choice: what a board asks first, then what would cost most.
     pub switches: Vec<Switch>,
     /// A small change of the rule set to choose that makes it the choice in more cases; `None` if no single step does.
-    pub change: Option<Change>,
+    pub change: Option<Remedy>,
     /// One request under every rule set; `None` if none differs in its fate.
     pub attempt: Option<Attempt>,
 }
@@ -77,7 +77,7 @@ pub struct Inquiry {
     /// Who asks it.
     pub asker: Asker,
     /// Its answers in order, with what was assumed among them.
-    pub steps: Vec<Step>,
+    pub steps: Vec<Reply>,
 }
 
 /// A question on which the choice hangs.
@@ -89,7 +89,7 @@ pub struct Switch {
     /// Who asks it.
     pub asker: Asker,
     /// Its answers in order, with what was assumed among them.
-    pub steps: Vec<Step>,
+    pub steps: Vec<Reply>,
     /// The answer next to what was assumed that turns the choice.
     pub nearest: usize,
     /// Money that the choice of the page would lose more there than the better one.
@@ -98,7 +98,7 @@ pub struct Switch {
 
 /// An answer.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Step {
+pub struct Reply {
     /// In words.
     pub words: String,
     /// Whether it is what the scenarios assume.
@@ -113,7 +113,7 @@ pub struct Step {
     pub loses: bool,
 }
 
-impl Step {
+impl Reply {
     /// Mean money taken under a rule set, major units.
     pub fn taken(&self, set: usize) -> f64 {
         self.means[set][Row::Taken as usize].unwrap_or(0.0)
@@ -129,7 +129,7 @@ pub fn bounds(found: &Paired) -> (f64, f64) {
 ///
 /// # Errors
 /// When the machine has no room for the runs.
-pub fn brief(request: &Request, stop: &AtomicBool, seen: &mut dyn FnMut(usize)) -> Result<Option<Brief>, Error> {
+pub fn brief(request: &BriefRequest, stop: &AtomicBool, seen: &mut dyn FnMut(usize)) -> Result<Option<Brief>, Error> {
     let mut live = |scenarios: &[Scenario], trials: Range<u64>| Trials::run(scenarios, trials, request.threads, stop);
     let first_day: Vec<Vec<[Option<f64>; 2]>> = request.scenarios.iter().map(votes::first_day).collect();
     let deciding: Vec<Option<usize>> = first_day.iter().map(|groups| votes::most(groups)).collect();
@@ -192,7 +192,7 @@ const AGAIN: u64 = 150;
 fn closely(
     supposed: &[&[Scenario]],
     [best, next]: [usize; 2],
-    request: &Request,
+    request: &BriefRequest,
     live: &mut change::Live,
 ) -> Result<Option<(Vec<Trials>, bool)>, Error> {
     let mut found = vec![Trials::default(); supposed.len()];
@@ -213,8 +213,8 @@ fn closely(
 }
 
 /// All answers to a question, in order; another choice counts only where it is surely better than that of the page.
-fn steps(question: &Question, found: &[Trials], (as_it_is, [best, next]): (&Trials, [usize; 2])) -> Vec<Step> {
-    let step = |words: &str, assumed: bool, trials: &Trials| Step {
+fn steps(question: &Premise, found: &[Trials], (as_it_is, [best, next]): (&Trials, [usize; 2])) -> Vec<Reply> {
+    let step = |words: &str, assumed: bool, trials: &Trials| Reply {
         words: words.to_owned(),
         assumed,
         best: if assumed { best } else { trials.choice_but(best) },
@@ -222,16 +222,16 @@ fn steps(question: &Question, found: &[Trials], (as_it_is, [best, next]): (&Tria
         n: trials.n(),
         loses: trials.loses([best, next]),
     };
-    let mut steps: Vec<Step> =
+    let mut steps: Vec<Reply> =
         question.supposed().zip(found).map(|(supposed, trials)| step(&supposed.words, false, trials)).collect();
     steps.insert(question.below.len(), step(&question.assumed, true, as_it_is));
     steps
 }
 
 /// The question, if an answer turns the choice, and the rule sets with the nearest one that does.
-fn switch(question: Question, steps: Vec<Step>, best: usize) -> Option<(Switch, Vec<Scenario>)> {
-    let lost = |step: &Step| step.taken(best) - step.taken(step.best);
-    let Question { ask, when, asker, below, above, .. } = question;
+fn switch(question: Premise, steps: Vec<Reply>, best: usize) -> Option<(Switch, Vec<Scenario>)> {
+    let lost = |step: &Reply| step.taken(best) - step.taken(step.best);
+    let Premise { ask, when, asker, below, above, .. } = question;
     let assumed = below.len();
     let nearest = (0..steps.len()).filter(|&at| steps[at].best != best).min_by_key(|at| at.abs_diff(assumed))?;
     let supposed = below.into_iter().chain(above).nth(if nearest < assumed { nearest } else { nearest - 1 })?;

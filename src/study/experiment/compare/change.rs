@@ -59,11 +59,11 @@ impl Changes {
         let key = |scenario: &Scenario, fate: &Fate| (scenario.sources[fate.source.idx()].key.0, fate.arrival);
         let by_key: BTreeMap<_, &Fate> = other.iter().map(|fate| (key(scenarios[1], fate), fate)).collect();
         for fate in one {
-            let Some(twin) = by_key.get(&key(scenarios[0], fate)) else { continue };
+            let Some(counterpart) = by_key.get(&key(scenarios[0], fate)) else { continue };
             self.matched += 1;
-            if fate.outcome != twin.outcome {
+            if fate.outcome != counterpart.outcome {
                 self.changed += 1;
-                self.note(replicate, scenarios, [fate, twin]);
+                self.note(replicate, scenarios, [fate, counterpart]);
             }
         }
     }

@@ -1,7 +1,7 @@
 //! Runs of a comparison under way, kept in a file so that an interruption loses none: one line of JSON for each replicate, after
 //! one that says what is compared.
 
-use super::{Contest, Round};
+use super::{Contest, Heat};
 use crate::error::{Error, refusal};
 use crate::folder::{CHECKPOINT, open_file};
 use crate::runs::{Identity, MODEL_VERSION, Status, seal, sha256};
@@ -21,7 +21,7 @@ impl Checkpoint {
     ///
     /// # Errors
     /// When another process writes into it, it holds another comparison, or the disk refuses.
-    pub fn open(folder: &Path, contest: &Contest, resume: bool) -> Result<(Checkpoint, Vec<Round>), Error> {
+    pub fn open(folder: &Path, contest: &Contest, resume: bool) -> Result<(Checkpoint, Vec<Heat>), Error> {
         std::fs::create_dir_all(folder).map_err(Error::io("make the folder", folder))?;
         let path = folder.join(CHECKPOINT);
         let mut file = open_file(&path)?;
@@ -48,7 +48,7 @@ impl Checkpoint {
     ///
     /// # Errors
     /// When the disk refuses.
-    pub fn keep(&mut self, round: &Round) -> Result<(), Error> {
+    pub fn keep(&mut self, round: &Heat) -> Result<(), Error> {
         let line = serde_json::to_string(round).expect("numbers and words are JSON");
         self.write(&format!("{} {line}", seal(&line)))
     }
@@ -74,7 +74,7 @@ fn head(contest: &Contest) -> String {
 }
 
 /// The rounds of a file and the length of it that is whole.
-fn read(file: &File, path: &Path, head: &str, contest: &Contest) -> Result<(Vec<Round>, u64), Error> {
+fn read(file: &File, path: &Path, head: &str, contest: &Contest) -> Result<(Vec<Heat>, u64), Error> {
     let mut reader = BufReader::new(file);
     let mut line = String::new();
     let (mut rounds, mut whole) = (Vec::new(), 0);
@@ -94,9 +94,9 @@ fn read(file: &File, path: &Path, head: &str, contest: &Contest) -> Result<(Vec<
 }
 
 /// The round of a line; `None` if it is torn, or says something that this round of the comparison does not.
-fn round(line: &str, replicate: u64, contest: &Contest) -> Option<Round> {
+fn round(line: &str, replicate: u64, contest: &Contest) -> Option<Heat> {
     let (_, text) = line.split_once(' ').filter(|(found, text)| *found == seal(text))?;
-    let mut round: Round = serde_json::from_str(text).ok()?;
+    let mut round: Heat = serde_json::from_str(text).ok()?;
     round.changes.iter_mut().for_each(|changes| changes.set_run(replicate));
     let (n, has_all) = (contest.scenarios.len(), |values: &Vec<_>| values.len() == contest.metrics.len());
     let fits = round.replicate == replicate && round.runs.len() == n && round.changes.len() == n * (n - 1) / 2;
@@ -108,24 +108,24 @@ pub mod bits {
     use super::Status;
     use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
-    type Run<T> = (Status, Vec<Option<T>>);
+    type RunLine<T> = (Status, Vec<Option<T>>);
 
-    fn each<T: Copy, U>(runs: &[Run<T>], change: fn(T) -> U) -> Vec<Run<U>> {
+    fn each<T: Copy, U>(runs: &[RunLine<T>], change: fn(T) -> U) -> Vec<RunLine<U>> {
         runs.iter().map(|(status, values)| (*status, values.iter().map(|value| value.map(change)).collect())).collect()
     }
 
-    pub fn serialize<S: Serializer>(runs: &[Run<f64>], to: S) -> Result<S::Ok, S::Error> {
+    pub fn serialize<S: Serializer>(runs: &[RunLine<f64>], to: S) -> Result<S::Ok, S::Error> {
         each(runs, f64::to_bits).serialize(to)
     }
 
-    pub fn deserialize<'de, D: Deserializer<'de>>(from: D) -> Result<Vec<Run<f64>>, D::Error> {
+    pub fn deserialize<'de, D: Deserializer<'de>>(from: D) -> Result<Vec<RunLine<f64>>, D::Error> {
         Vec::deserialize(from).map(|runs| each(&runs, f64::from_bits))
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::Round;
+    use super::Heat;
 
     #[test]
     fn a_round_is_written_as_it_is_read() {
@@ -133,7 +133,7 @@ mod tests {
         let pair = format!(r#"{{"submitted":[2,3],"matched":2,"changed":2,"kinds":[{kind}]}}"#);
         let runs = r#"[["ok",[4607182418800017409,null]],["timed_out",[null,null]]]"#;
         let line = format!(r#"{{"replicate":3,"runs":{runs},"pairs":[{pair}]}}"#);
-        let round = serde_json::from_str::<Round>(&line).expect("it is a round");
+        let round = serde_json::from_str::<Heat>(&line).expect("it is a round");
         assert_eq!(serde_json::to_string(&round).ok(), Some(line));
     }
 }

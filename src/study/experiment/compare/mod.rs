@@ -83,7 +83,7 @@ pub struct Comparison {
 
 /// One replicate of every rule set.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct Round {
+pub struct Heat {
     /// Its number.
     pub replicate: u64,
     /// How each run ended, and its values of the metrics.
@@ -101,9 +101,9 @@ pub struct Round {
 /// The first of `keep`, and when the machine has no room for the runs.
 pub fn compare(
     contest: &Contest,
-    before: Vec<Round>,
+    before: Vec<Heat>,
     stop: &AtomicBool,
-    keep: &mut dyn FnMut(&Round) -> Result<(), Error>,
+    keep: &mut dyn FnMut(&Heat) -> Result<(), Error>,
 ) -> Result<Option<Comparison>, Error> {
     let scenarios = contest.scenarios;
     let columns: Vec<Vec<usize>> = scenarios.iter().map(|scenario| places(scenario, contest.metrics)).collect();
@@ -118,20 +118,20 @@ pub fn compare(
 }
 
 /// Compares what the rounds say that are there already and those that workers make after them; `None` if it was stopped before.
-pub(super) fn gather<W: FnMut(u64) -> Option<Round>>(
+pub(super) fn gather<W: FnMut(u64) -> Option<Heat>>(
     contest: &Contest,
-    before: Vec<Round>,
+    before: Vec<Heat>,
     pool: &Pool,
     worker: impl Fn() -> W + Sync,
-    keep: &mut dyn FnMut(&Round) -> Result<(), Error>,
+    keep: &mut dyn FnMut(&Heat) -> Result<(), Error>,
 ) -> Result<Option<Comparison>, Error> {
     let (n, from) = (contest.scenarios.len(), before.len() as u64);
     // By metric, by rule set, by replicate.
-    let mut values: Vec<Vec<Values>> = vec![vec![Vec::new(); n]; contest.metrics.len()];
+    let mut values: Vec<Vec<RunMetrics>> = vec![vec![Vec::new(); n]; contest.metrics.len()];
     let mut failed = vec![0; n];
     let pair = |of: [usize; 2]| Pair { of, contrasts: Vec::new(), changes: Changes::default() };
     let mut pairs: Vec<Pair> = every_two(n).map(pair).collect();
-    let mut take_in = |round: Round| {
+    let mut take_in = |round: Heat| {
         for (which, (status, found)) in round.runs.into_iter().enumerate() {
             failed[which] += u64::from(status != Status::Ok);
             values.iter_mut().zip(found).for_each(|(of, value)| of[which].push(value));
@@ -139,7 +139,7 @@ pub(super) fn gather<W: FnMut(u64) -> Option<Round>>(
         pairs.iter_mut().zip(round.changes).for_each(|(pair, changes)| pair.changes.add(changes));
     };
     before.into_iter().for_each(&mut take_in);
-    let done = in_order(from..contest.replicates, pool, worker, |round: Round| {
+    let done = in_order(from..contest.replicates, pool, worker, |round: Heat| {
         keep(&round)?;
         take_in(round);
         Ok::<(), Error>(())
@@ -157,7 +157,7 @@ pub(super) fn gather<W: FnMut(u64) -> Option<Round>>(
 }
 
 /// Runs a replicate of every rule set; `None` if one was given up.
-fn round(scenarios: &[Scenario], columns: &[Vec<usize>], workers: &mut [Worker], replicate: u64) -> Option<Round> {
+fn round(scenarios: &[Scenario], columns: &[Vec<usize>], workers: &mut [Worker], replicate: u64) -> Option<Heat> {
     let one = |worker: &mut Worker| {
         let mut fates = Fates::default();
         let run = worker.run_watched(replicate, &mut |world, events| fates.see(world, events))?;
@@ -176,7 +176,7 @@ fn round(scenarios: &[Scenario], columns: &[Vec<usize>], workers: &mut [Worker],
         (run.status, columns.iter().map(|place| run.metrics[*place]).collect())
     };
     let runs = columns.iter().zip(&runs).map(values).collect();
-    Some(Round { replicate, runs, changes })
+    Some(Heat { replicate, runs, changes })
 }
 
 fn every_two(n: usize) -> impl Iterator<Item = [usize; 2]> {
@@ -189,9 +189,9 @@ pub(super) fn places(scenario: &Scenario, ids: &[String]) -> Vec<usize> {
     ids.iter().filter_map(|id| columns.all().position(|column| column.id == *id)).collect()
 }
 
-type Values = Vec<Option<f64>>;
+type RunMetrics = Vec<Option<f64>>;
 
-fn standing(metric: Column, values: &[Values]) -> Scores {
+fn standing(metric: Column, values: &[RunMetrics]) -> Scores {
     let n = values.first().map_or(0, Vec::len);
     let whole: Vec<usize> = (0..n).filter(|&run| values.iter().all(|of| of[run].is_some())).collect();
     let rows: Vec<Vec<f64>> = values.iter().map(|of| whole.iter().filter_map(|&run| of[run]).collect()).collect();
@@ -204,9 +204,9 @@ fn standing(metric: Column, values: &[Values]) -> Scores {
 }
 
 /// The differences of every two, with p values adjusted for all of them together.
-fn contrast(pairs: &mut [Pair], values: &[Vec<Values>], kinds: &[Kind]) {
+fn contrast(pairs: &mut [Pair], values: &[Vec<RunMetrics>], kinds: &[Kind]) {
     for Pair { of: [a, b], contrasts, .. } in &mut *pairs {
-        let paired = |(of, kind): (&Vec<Values>, &Kind)| {
+        let paired = |(of, kind): (&Vec<RunMetrics>, &Kind)| {
             let both = of[*a].iter().zip(&of[*b]).filter_map(|(a, b)| Some((a.as_ref()?, b.as_ref()?)));
             let (one, other): (Vec<f64>, Vec<f64>) = both.unzip();
             match kind {

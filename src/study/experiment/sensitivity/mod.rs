@@ -12,7 +12,7 @@ mod source;
 pub use source::SweepTables;
 
 use crate::error::{Error, refusal};
-use crate::plan::{EXPERIMENT, Group, Head, Plan, Provenance, REPORTED, Way, short, two_words};
+use crate::plan::{AxisHead, EXPERIMENT, Group, Plan, Provenance, REPORTED, Way, short, two_words};
 use crate::tables::Measure as Column;
 use folkmoot_base::dice::{Dice, Key};
 use folkmoot_base::stats::mean;
@@ -24,24 +24,24 @@ use std::path::Path;
 
 /// What there is to say of a folder.
 #[derive(Debug)]
-pub struct Answer {
+pub struct Sensitivity {
     /// What was read.
     pub swept: SweepTables,
     /// How its rows were made.
     pub way: Way,
     /// The inputs; their short names have two words at least.
-    pub inputs: Vec<Head>,
+    pub inputs: Vec<AxisHead>,
     /// How many walks, samples or points were looked at together, and which of these it is.
     pub size: (usize, &'static str),
     /// One for each metric and each setting of the axes that stay.
-    pub findings: Vec<Finding>,
+    pub findings: Vec<Dependence>,
     /// Ids of metrics of which nothing can be said, and why.
     pub left_out: Vec<(String, String)>,
 }
 
 /// What one metric depends on.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Finding {
+pub struct Dependence {
     /// The metric.
     pub metric: Column,
     /// Values of the axes that stay; empty where none varies besides.
@@ -56,7 +56,7 @@ pub struct Finding {
     pub runs: [usize; 2],
 }
 
-impl Finding {
+impl Dependence {
     /// The unit of the metric; a score where nobody says.
     pub fn unit(&self) -> Unit {
         self.metric.unit.unwrap_or(Unit::Score)
@@ -103,7 +103,7 @@ pub fn foresee(path: &Path, plan: &Plan, metrics: &[String]) -> Result<(), Error
 ///
 /// # Errors
 /// When the folder holds no finished sweep, a metric is not there, there are too few rows, or nothing varies.
-pub fn sensitivity(folder: &Path, metrics: &[String]) -> Result<Answer, Error> {
+pub fn sensitivity(folder: &Path, metrics: &[String]) -> Result<Sensitivity, Error> {
     let swept = SweepTables::read(folder)?;
     let rows: Vec<&[String]> = swept.rows.iter().map(|&point| swept.values(point)).collect();
     let made = Provenance::of(&folder.join(EXPERIMENT), swept.manifest.seed, &rows)?;
@@ -112,9 +112,9 @@ pub fn sensitivity(folder: &Path, metrics: &[String]) -> Result<Answer, Error> {
     let head = |&axis: &usize| {
         let axis = &tables.axes[axis];
         let short = two_words(&axis.path, short(&axis.path, &paths));
-        Head { path: axis.path.clone(), short, name: axis.name.clone(), role: axis.role }
+        AxisHead { path: axis.path.clone(), short, name: axis.name.clone(), role: axis.role }
     };
-    let inputs: Vec<Head> = made.inputs.iter().map(head).collect();
+    let inputs: Vec<AxisHead> = made.inputs.iter().map(head).collect();
     let size = enough(folder, &made)?;
     let asked = chosen(&swept, metrics)?;
     let values = tables.by_replicate(&asked)?;
@@ -135,7 +135,7 @@ pub fn sensitivity(folder: &Path, metrics: &[String]) -> Result<Answer, Error> {
         let hint = "`--metric ID` asks for another one; `columns.csv` lists them";
         return Err(refusal(folder, "none whose values differ", "a reported metric with values that differ", hint));
     }
-    Ok(Answer { way: made.way, inputs, size, findings, left_out, swept })
+    Ok(Sensitivity { way: made.way, inputs, size, findings, left_out, swept })
 }
 
 /// How many walks, samples or points there are to look at together, and which of these it is; refuses what is too little to say anything.
@@ -189,7 +189,7 @@ fn nothing(points: &[Cell]) -> Option<String> {
 }
 
 /// What a metric depends on in rows that belong together; `points` holds its values at each point.
-fn finding(swept: &SweepTables, made: &Provenance, group: &Group, points: &[Cell], metric: &Column) -> Finding {
+fn finding(swept: &SweepTables, made: &Provenance, group: &Group, points: &[Cell], metric: &Column) -> Dependence {
     let dice = Dice::new(swept.manifest.seed, 0);
     let luck = Luck { dice: &dice, subject: Key::of(&metric.id) };
     let of_rows: Vec<usize> = group.rows.iter().map(|&row| swept.rows[row]).collect();
@@ -211,7 +211,7 @@ fn finding(swept: &SweepTables, made: &Provenance, group: &Group, points: &[Cell
     let there: BTreeSet<usize> = of_rows.into_iter().collect();
     let known = there.iter().map(|&point| points[point].iter().flatten().count()).sum();
     let all = swept.tables.points_of_rows().filter(|point| there.contains(point)).count();
-    Finding { metric: metric.clone(), at: group.at.clone(), estimates, ranking, together, runs: [known, all] }
+    Dependence { metric: metric.clone(), at: group.at.clone(), estimates, ranking, together, runs: [known, all] }
 }
 
 /// The values of an input: numbers where all are, words otherwise, numbered in order of appearance.

@@ -9,8 +9,8 @@ use crate::experiment::conduct::Watch;
 use crate::experiment::{Conclusion, How, Progress};
 use crate::export::sweep::{self, SweepSummary};
 use crate::folder::{
-    Counts, Earlier, Entry, Folder, Manifest, POINTS, RUNS, Rows, SUMMARY, State, SweepNote, add_twins, axes_for,
-    columns_of_sweep, forms, refuse_format, refuse_missing_raw, twins,
+    Counts, Earlier, Entry, Folder, Manifest, POINTS, RUNS, Rows, SUMMARY, State, SweepNote, add_parquet, axes_for,
+    columns_of_sweep, forms, refuse_format, refuse_missing_raw, write_parquet,
 };
 use crate::plan::{Plan, Schedule, Shard};
 use crate::runs::{Identity, MODEL_VERSION, Pool, Stopwatch, in_order};
@@ -18,7 +18,7 @@ use std::sync::atomic::AtomicBool;
 use std::time::Duration;
 
 /// What is asked for.
-pub struct Request<'a> {
+pub struct SweepRequest<'a> {
     /// What to run.
     pub plan: &'a Plan,
     /// The part to run; `None` for the whole.
@@ -43,7 +43,11 @@ pub struct SweepResults {
 ///
 /// # Errors
 /// When the folder refuses, or the disk does.
-pub fn sweep(request: &Request, stop: &AtomicBool, watch: &mut dyn FnMut(Progress)) -> Result<Conclusion<SweepResults>, Error> {
+pub fn sweep(
+    request: &SweepRequest,
+    stop: &AtomicBool,
+    watch: &mut dyn FnMut(Progress),
+) -> Result<Conclusion<SweepResults>, Error> {
     refuse_format(request.how.format)?;
     let clock = Stopwatch::start();
     let plan = request.plan;
@@ -54,7 +58,7 @@ pub fn sweep(request: &Request, stop: &AtomicBool, watch: &mut dyn FnMut(Progres
     let asked = (request.how.format, request.how.raw);
     let (format, raw) = before.as_ref().map_or(Ok(asked), |before| forms(&folder, before, asked))?;
     let how = How { format, raw: raw && !plan.dated.is_empty(), ..request.how };
-    let request = &Request { how, ..*request };
+    let request = &SweepRequest { how, ..*request };
     match before {
         // First of all, so that whatever a crash leaves is known as ours.
         None => watch(Progress::Aside(&folder.begin(&manifest, &copies(plan))?)),
@@ -70,7 +74,7 @@ pub fn sweep(request: &Request, stop: &AtomicBool, watch: &mut dyn FnMut(Progres
                     refuse_missing_raw(folder.path())?;
                 }
                 if request.shard.is_none() {
-                    add_twins(&folder, before, request.how.format, &axes_for(plan, request.how.format))?;
+                    add_parquet(&folder, before, request.how.format, &axes_for(plan, request.how.format))?;
                 }
                 return Ok(Conclusion::Already(SweepResults { runs, told, not_reached: 0 }));
             }
@@ -111,7 +115,7 @@ fn copies(plan: &Plan) -> [(&'static str, &[u8]); 2] {
     [(crate::plan::EXPERIMENT, plan.copies[0].as_bytes()), (crate::plan::SCENARIO, plan.copies[1].as_bytes())]
 }
 
-fn manifest(request: &Request) -> Manifest {
+fn manifest(request: &SweepRequest) -> Manifest {
     let plan = request.plan;
     let identity = Identity { scenario: plan.hash.clone(), point: String::new() };
     let mut manifest = Manifest::new(&plan.base, &identity, request.how.command, plan.replicates.most());
@@ -127,7 +131,7 @@ pub type Ledger<'w, 'p> = (&'w mut Rows, &'w mut Schedule<'p>);
 
 /// Runs what is missing and makes the tables; `None` if it was stopped before that, `Some(None)` for a part.
 fn record<'p>(
-    request: &Request<'p>,
+    request: &SweepRequest<'p>,
     folder: &Folder,
     manifest: &Manifest,
     (rows, schedule): Ledger<'_, 'p>,
@@ -155,7 +159,7 @@ fn record<'p>(
         return sweep::finish_raw(&ending, rows, schedule.order()).map(|()| Some(None));
     }
     let told = sweep::finish(&ending, rows, schedule.order())?;
-    twins(folder, request.how.format, &axes_for(plan, request.how.format))?;
+    write_parquet(folder, request.how.format, &axes_for(plan, request.how.format))?;
     Ok(Some(Some(told)))
 }
 
@@ -200,7 +204,7 @@ fn earlier(plan: &Plan, folder: &Folder) -> Result<Earlier, Error> {
 }
 
 /// Refuses to go on with what is no beginning of the results asked for.
-fn refuse_others(request: &Request, before: &Manifest, now: &Manifest) -> Result<(), Error> {
+fn refuse_others(request: &SweepRequest, before: &Manifest, now: &Manifest) -> Result<(), Error> {
     let place = request.how.out;
     let shard = |manifest: &Manifest| manifest.sweep.as_ref().and_then(|sweep| sweep.shard.clone());
     let of = |shard: Option<String>| shard.map_or("the whole of a sweep".to_owned(), |shard| format!("part {shard} of a sweep"));

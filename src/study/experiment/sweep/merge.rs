@@ -52,8 +52,8 @@ pub fn merge(parts: &Parts, (rows, schedule): Ledger, watch: &mut Watch) -> Resu
         };
         let tell = &mut *watch.tell;
         let batches = round.len().div_ceil(size);
-        let taken = in_order_within(AHEAD, 0..batches, watch.pool, worker, |batch: Result<Ready, Error>| {
-            let Ready { entries, targets } = batch?;
+        let taken = in_order_within(AHEAD, 0..batches, watch.pool, worker, |batch: Result<Chunk, Error>| {
+            let Chunk { entries, targets } = batch?;
             rows.append_all(&entries)?;
             for (at, run) in entries.heads.iter().enumerate() {
                 schedule.see(run.point, targets.get(at).copied().filter(|value| !value.is_nan()));
@@ -72,11 +72,11 @@ pub fn merge(parts: &Parts, (rows, schedule): Ledger, watch: &mut Watch) -> Resu
 
 /// The readers of the parts, used by one thread after the other in the order of the batches.
 struct Turns {
-    state: Mutex<State>,
+    state: Mutex<MergeState>,
     changed: Condvar,
 }
 
-struct State {
+struct MergeState {
     /// The batch whose turn it is.
     next: u64,
     /// Whether each part has whole points.
@@ -88,11 +88,11 @@ struct State {
 
 impl Turns {
     fn new(whole_points: bool, parts: Vec<Lines>, dated: Vec<Lines>) -> Turns {
-        Turns { state: Mutex::new(State { next: 0, whole_points, parts, dated }), changed: Condvar::new() }
+        Turns { state: Mutex::new(MergeState { next: 0, whole_points, parts, dated }), changed: Condvar::new() }
     }
 
     /// A panic elsewhere leaves the readers where they are.
-    fn lock(&self) -> MutexGuard<'_, State> {
+    fn lock(&self) -> MutexGuard<'_, MergeState> {
         self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
@@ -111,7 +111,7 @@ impl Turns {
     /// Every row of every part must have been due once.
     fn refuse_more(self, parts: &Parts) -> Result<(), Error> {
         let mut state = self.lock();
-        let State { parts: rows, dated, .. } = &mut *state;
+        let MergeState { parts: rows, dated, .. } = &mut *state;
         for (number, lines) in rows.iter_mut().enumerate().chain(dated.iter_mut().enumerate()) {
             let folder = parts.folder(number);
             if lines.next().map_err(Error::io("read", folder))?.is_some() {
@@ -122,7 +122,7 @@ impl Turns {
     }
 }
 
-impl State {
+impl MergeState {
     fn take(&mut self, (layout, parts, round): (&Layout, &Parts, &Round), jobs: Range<u64>) -> Result<Batch, Error> {
         let (n, mut batch) = (self.parts.len() as u64, Batch::default());
         for job in jobs.map(|idx| round.job(idx)) {
@@ -153,7 +153,7 @@ struct Batch {
 
 impl Batch {
     /// Reads the lines as the runs that are due; `aligned` says that a block begins with them.
-    fn read(self, (layout, parts): (&Layout, &Parts), target: Option<usize>, aligned: bool) -> Result<Ready, Error> {
+    fn read(self, (layout, parts): (&Layout, &Parts), target: Option<usize>, aligned: bool) -> Result<Chunk, Error> {
         let mut fields = Vec::with_capacity(self.jobs.len() * layout.n_fields());
         let mut targets = Vec::new();
         let [mut from, mut since] = [0, 0];
@@ -169,12 +169,12 @@ impl Batch {
             targets.extend(target.map(|column| f64::from_bits(fields[values + column])));
             [from, since] = [to, until];
         }
-        Ok(Ready { entries: layout.entries(self.lines, fields, aligned), targets })
+        Ok(Chunk { entries: layout.entries(self.lines, fields, aligned), targets })
     }
 }
 
 /// Rows that are what they should be.
-struct Ready {
+struct Chunk {
     entries: Entries,
     /// The value of the target in each; nothing where there is no target.
     targets: Vec<f64>,

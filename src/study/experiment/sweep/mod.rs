@@ -14,6 +14,6 @@ mod probe;
 
 pub use bench::Bench;
 pub(super) use conduct::{Ledger, run_all};
-pub use conduct::{Request, SweepResults, sweep};
+pub use conduct::{SweepRequest, SweepResults, sweep};
 pub use parts::{Parts, refuse_other_numbers};
 pub use probe::{ENOUGH, Probe, probe};

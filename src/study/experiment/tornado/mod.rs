@@ -9,21 +9,21 @@
 
 mod reach;
 
-pub use reach::{Side, moved_together};
+pub use reach::{Direction, moved_together};
 
 use crate::error::Error;
 use crate::runs::{Pool, Run, Worker, in_order};
 use folkmoot_base::stats::{self, Paired};
 use folkmoot_model::metrics::{Column, Columns};
 use folkmoot_model::scenario::{Said, Scenario};
-use reach::{Step, reach};
+use reach::{Perturbation, reach};
 use std::sync::atomic::AtomicBool;
 
 /// Level of every interval.
 pub const LEVEL: f64 = 0.95;
 
 /// What is asked for.
-pub struct Request<'a> {
+pub struct TornadoRequest<'a> {
     /// The scenario as it is.
     pub scenario: &'a Scenario,
     /// The numbers that are varied.
@@ -57,22 +57,22 @@ pub struct Outcome {
     /// Its mean in the scenario as it is; `None` if no run has a value.
     pub base: Option<f64>,
     /// One per assumption that moves it, the largest first.
-    pub bars: Vec<Bar>,
+    pub bars: Vec<Swing>,
 }
 
 /// What an assumption does to a metric.
-pub struct Bar {
+pub struct Swing {
     /// Number of the assumption.
     pub assumption: usize,
     /// Halved and doubled, as far as the scenario allows.
-    pub ends: Vec<End>,
+    pub ends: Vec<SwingEnd>,
 }
 
 /// One side of it.
 #[derive(Clone, Debug)]
-pub struct End {
+pub struct SwingEnd {
     /// Which.
-    pub side: Side,
+    pub side: Direction,
     /// The number that stood there, as the scenario says it.
     pub to: String,
     /// With it, less as it is.
@@ -81,7 +81,7 @@ pub struct End {
     pub p_holm: Option<f64>,
 }
 
-impl Bar {
+impl Swing {
     /// The larger of its differences.
     pub fn size(&self) -> f64 {
         self.ends.iter().map(|end| end.paired.difference.abs()).fold(0.0, f64::max)
@@ -94,21 +94,21 @@ impl Bar {
 }
 
 /// Values of the metrics, by metric and replicate.
-type Values = Vec<Vec<Option<f64>>>;
+type ByMetric = Vec<Vec<Option<f64>>>;
 
 /// Runs them all. Stopped early, it gives `None`. `seen` is told of each version that is done, and of how many there are.
 ///
 /// # Errors
 /// When the machine has no room for the runs.
-pub fn tornado(request: &Request, stop: &AtomicBool, seen: &mut dyn FnMut(usize)) -> Result<Option<Tornado>, Error> {
+pub fn tornado(request: &TornadoRequest, stop: &AtomicBool, seen: &mut dyn FnMut(usize)) -> Result<Option<Tornado>, Error> {
     let steps = reach(request.scenario, request.assumptions);
     let scenarios: Vec<&Scenario> = std::iter::once(request.scenario).chain(steps.iter().map(|step| &step.scenario)).collect();
     let bytes = scenarios.iter().map(|scenario| scenario.demand.bytes()).fold(0.0, f64::max);
     let pool = Pool::start(request.threads, scenarios.len() as u64, bytes, stop)?;
-    let mut values: Vec<Values> = Vec::new();
+    let mut values: Vec<ByMetric> = Vec::new();
     let mut failed = 0;
     let worker = || |job: u64| live(scenarios[job as usize], request, stop);
-    let taken = in_order(0..scenarios.len() as u64, &pool, worker, |(of, broken): (Values, u64)| {
+    let taken = in_order(0..scenarios.len() as u64, &pool, worker, |(of, broken): (ByMetric, u64)| {
         values.push(of);
         failed += broken;
         seen(scenarios.len());
@@ -132,7 +132,7 @@ pub fn tornado(request: &Request, stop: &AtomicBool, seen: &mut dyn FnMut(usize)
 }
 
 /// Every replicate of one version; `None` if it was stopped.
-fn live(scenario: &Scenario, request: &Request, stop: &AtomicBool) -> Option<(Values, u64)> {
+fn live(scenario: &Scenario, request: &TornadoRequest, stop: &AtomicBool) -> Option<(ByMetric, u64)> {
     let columns = Columns::of(scenario);
     let places: Vec<Option<usize>> = request.metrics.iter().map(|id| columns.all().position(|column| column.id == *id)).collect();
     let mut worker = Worker::new(scenario, stop).without_series();
@@ -147,26 +147,26 @@ fn live(scenario: &Scenario, request: &Request, stop: &AtomicBool) -> Option<(Va
     Some((values, failed))
 }
 
-fn outcome(metric: Column, place: usize, base: &Values, steps: &[Step], versions: &[Values]) -> Outcome {
-    let paired = |version: &Values| {
+fn outcome(metric: Column, place: usize, base: &ByMetric, steps: &[Perturbation], versions: &[ByMetric]) -> Outcome {
+    let paired = |version: &ByMetric| {
         let both = base[place].iter().zip(&version[place]).filter_map(|(a, b)| Some(((*a)?, (*b)?)));
         let (one, other): (Vec<f64>, Vec<f64>) = both.unzip();
         stats::paired(&one, &other, LEVEL)
     };
     let found: Vec<Option<Paired>> = versions.iter().map(paired).collect();
     let mut adjusted = stats::holm(&found.iter().filter_map(|paired| (*paired)?.p).collect::<Vec<f64>>()).into_iter();
-    let mut bars: Vec<Bar> = Vec::new();
+    let mut bars: Vec<Swing> = Vec::new();
     for (step, paired) in steps.iter().zip(found) {
         let Some(paired) = paired else { continue };
         let p_holm = paired.p.and_then(|_| adjusted.next());
-        let end = End { side: step.side, to: step.to.clone(), paired, p_holm };
+        let end = SwingEnd { side: step.side, to: step.to.clone(), paired, p_holm };
         match bars.last_mut() {
             Some(bar) if bar.assumption == step.assumption => bar.ends.push(end),
-            _ => bars.push(Bar { assumption: step.assumption, ends: vec![end] }),
+            _ => bars.push(Swing { assumption: step.assumption, ends: vec![end] }),
         }
     }
     // What changed no run is no bar.
-    let moves = |end: &End| end.paired.difference.abs() > 0.0 || end.paired.variance_ratio.is_some();
+    let moves = |end: &SwingEnd| end.paired.difference.abs() > 0.0 || end.paired.variance_ratio.is_some();
     bars.retain(|bar| bar.ends.iter().any(moves));
     bars.sort_by(|a, b| b.size().total_cmp(&a.size()));
     let there: Vec<f64> = base[place].iter().flatten().copied().collect();

@@ -5,37 +5,37 @@ use rayon::iter::{IndexedParallelIterator, IntoParallelRefIterator, ParallelIter
 
 /// Which way.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Side {
+pub enum Direction {
     /// Half of it.
     Half,
     /// Its double.
     Double,
 }
 
-impl Side {
+impl Direction {
     /// Its name in tables.
     pub fn name(self) -> &'static str {
         match self {
-            Side::Half => "half",
-            Side::Double => "double",
+            Direction::Half => "half",
+            Direction::Double => "double",
         }
     }
 
     /// What the number is multiplied by: the first that the scenario allows.
     fn factors(self) -> [f64; 4] {
         match self {
-            Side::Half => [0.5, 0.6, 0.75, 0.9],
-            Side::Double => [2.0, 1.5, 1.25, 1.1],
+            Direction::Half => [0.5, 0.6, 0.75, 0.9],
+            Direction::Double => [2.0, 1.5, 1.25, 1.1],
         }
     }
 }
 
 /// A scenario with one number moved.
-pub struct Step {
+pub struct Perturbation {
     /// Number of the assumption.
     pub assumption: usize,
     /// Which way.
-    pub side: Side,
+    pub side: Direction,
     /// The number that stands there, as the scenario says it, without quotes.
     pub to: String,
     /// The scenario.
@@ -43,20 +43,20 @@ pub struct Step {
 }
 
 /// Both steps of each assumption, where there are any.
-pub fn reach(scenario: &Scenario, assumptions: &[Said]) -> Vec<Step> {
+pub fn reach(scenario: &Scenario, assumptions: &[Said]) -> Vec<Perturbation> {
     let both = |(assumption, said): (usize, &Said)| {
         let step = |side| {
             let (texts, scenario) = moved_together(scenario, &[said], side)?;
-            Some(Step { assumption, side, to: texts[0].trim_matches('"').to_owned(), scenario })
+            Some(Perturbation { assumption, side, to: texts[0].trim_matches('"').to_owned(), scenario })
         };
-        [Side::Half, Side::Double].into_iter().filter_map(step).collect::<Vec<Step>>()
+        [Direction::Half, Direction::Double].into_iter().filter_map(step).collect::<Vec<Perturbation>>()
     };
-    assumptions.par_iter().enumerate().map(both).collect::<Vec<Vec<Step>>>().into_iter().flatten().collect()
+    assumptions.par_iter().enumerate().map(both).collect::<Vec<Vec<Perturbation>>>().into_iter().flatten().collect()
 }
 
 /// Several numbers moved by the same factor, the farthest that the scenario allows and that changes it: what stands there then, and the
 /// scenario.
-pub fn moved_together(scenario: &Scenario, said: &[&Said], side: Side) -> Option<(Vec<String>, Scenario)> {
+pub fn moved_together(scenario: &Scenario, said: &[&Said], side: Direction) -> Option<(Vec<String>, Scenario)> {
     let tries: Vec<[f64; 12]> = said.iter().map(|said| numbers(said, side)).collect();
     (0..12).find_map(|which| {
         let texts: Vec<String> = said.iter().zip(&tries).map(|(said, tries)| said.with(tries[which])).collect();
@@ -69,14 +69,14 @@ pub fn moved_together(scenario: &Scenario, said: &[&Said], side: Side) -> Option
 }
 
 /// Numbers to try, the farthest first: as they come, no more than all of a share, and whole. Those of 0 are 0.
-fn numbers(said: &Said, side: Side) -> [f64; 12] {
+fn numbers(said: &Said, side: Direction) -> [f64; 12] {
     let number = said.number;
     let most = if said.unit == "%" { 100.0 } else { 1.0 };
     let mut tries = [number; 12];
     for (tries, factor) in tries.chunks_mut(3).zip(side.factors()) {
         let next = number * factor;
-        let is_too_much = side == Side::Double && number < most && next > most;
-        let whole = if side == Side::Half { next.floor() } else { next.ceil() };
+        let is_too_much = side == Direction::Double && number < most && next > most;
+        let whole = if side == Direction::Half { next.floor() } else { next.ceil() };
         tries.copy_from_slice(&[next, if is_too_much { most } else { next }, whole]);
     }
     tries

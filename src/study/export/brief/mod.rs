@@ -17,7 +17,7 @@ const FONTS: [(u32, &[u8]); 2] =
 pub const MOST_SETS: usize = 5;
 
 /// A plain table for those who check the page.
-pub struct Table {
+pub struct Appendix {
     /// What it says.
     pub title: String,
     /// Names of its columns; none where the first column says what stands beside it.
@@ -27,7 +27,7 @@ pub struct Table {
 }
 
 /// The whole page.
-pub struct Page {
+pub struct Handout {
     /// The finding, which is the title.
     pub finding: String,
     /// Its price.
@@ -39,15 +39,15 @@ pub struct Page {
     /// The rule sets.
     pub sets: Vec<Set>,
     /// What is compared.
-    pub lines: Vec<Line>,
+    pub lines: Vec<Aspect>,
     /// How to read bars and ticks.
     pub legend: String,
     /// One request under each rule set.
-    pub attempt: Option<Attempt>,
+    pub attempt: Option<Episode>,
     /// How sure the finding is.
     pub sure: String,
     /// Questions on which the choice hangs.
-    pub questions: Vec<Question>,
+    pub questions: Vec<Doubt>,
     /// What is left for people to decide; empty for nothing.
     pub decide: String,
     /// A change of a rule that helps; empty for none.
@@ -55,7 +55,7 @@ pub struct Page {
     /// Who holds power, on a page of its own.
     pub power: Option<Power>,
     /// What stands behind it, for researchers; empty for others.
-    pub tables: Vec<Table>,
+    pub tables: Vec<Appendix>,
     /// The small print.
     pub note: String,
     /// The line that makes the page again.
@@ -73,7 +73,7 @@ pub struct Set {
 }
 
 /// What is compared, in one row.
-pub struct Line {
+pub struct Aspect {
     /// What it is.
     pub label: String,
     /// Of what.
@@ -108,7 +108,7 @@ pub enum Tick {
 }
 
 /// One request, and how it ends.
-pub struct Attempt {
+pub struct Episode {
     /// What is asked for, in a sentence.
     pub told: String,
     /// By rule set: length of the way, share of the longest; words beside it; how it ended.
@@ -116,15 +116,15 @@ pub struct Attempt {
 }
 
 /// A question on which the choice hangs.
-pub struct Question {
+pub struct Doubt {
     /// The question.
     pub ask: String,
     /// Its answers in order.
-    pub answers: Vec<Answer>,
+    pub answers: Vec<Alternative>,
 }
 
 /// What would be so, and what to choose then.
-pub struct Answer {
+pub struct Alternative {
     /// In words.
     pub words: String,
     /// Whether it was assumed.
@@ -148,7 +148,7 @@ pub struct Power {
 }
 
 /// The page as HTML.
-pub fn html(page: &Page) -> String {
+pub fn html(page: &Handout) -> String {
     let fonts: String = FONTS
         .map(|(weight, font)| {
             format!(
@@ -161,7 +161,7 @@ pub fn html(page: &Page) -> String {
     let mut body = format!(
         "{lead}<section>\n{}{}<p class=\"small\">{}</p>\n</section>\n",
         rules(page),
-        table(page, &page.lines.iter().collect::<Vec<&Line>>()),
+        table(page, &page.lines.iter().collect::<Vec<&Aspect>>()),
         safe(&page.legend)
     );
     body += &page.attempt.as_ref().map_or_else(String::new, |attempt| way(page, attempt));
@@ -192,7 +192,7 @@ pub fn html(page: &Page) -> String {
 }
 
 /// Finding, price and condition.
-fn lead(page: &Page) -> String {
+fn lead(page: &Handout) -> String {
     let condition = if page.condition.is_empty() { String::new() } else { format!(" <b>{}</b>", safe(&page.condition)) };
     format!("<h1>{}</h1>\n<p class=\"lead\">{}{condition}</p>\n", safe(&page.finding), safe(&page.price))
 }
@@ -206,18 +206,18 @@ mod tests {
         let evil = || "</p><img src=x onerror='alert(1)'>\"&\u{1b}[2J".to_owned();
         let cell = || Cell { text: evil(), bar: 0.5, range: Some((0.1, 0.9)), tick: Tick::MayBe };
         let set = || Set { name: evil(), rules: evil(), own: evil() };
-        let answer = || Answer { words: evil(), is_assumed: true, best: Some(0), means: evil() };
-        let question = || Question { ask: evil(), answers: vec![answer(), answer()] };
+        let answer = || Alternative { words: evil(), is_assumed: true, best: Some(0), means: evil() };
+        let question = || Doubt { ask: evil(), answers: vec![answer(), answer()] };
         for n in [2, 4] {
-            let page = Page {
+            let page = Handout {
                 finding: evil(),
                 price: evil(),
                 condition: evil(),
                 common: evil(),
                 sets: (0..n).map(|_| set()).collect(),
-                lines: vec![Line { label: evil(), unit: evil(), leads: true, cells: (0..n).map(|_| cell()).collect() }],
+                lines: vec![Aspect { label: evil(), unit: evil(), leads: true, cells: (0..n).map(|_| cell()).collect() }],
                 legend: evil(),
-                attempt: Some(Attempt { told: evil(), ways: vec![(0.2, evil(), evil()), (0.9, evil(), evil())] }),
+                attempt: Some(Episode { told: evil(), ways: vec![(0.2, evil(), evil()), (0.9, evil(), evil())] }),
                 sure: evil(),
                 questions: vec![question()],
                 decide: evil(),
@@ -228,7 +228,7 @@ mod tests {
                     sets: vec![vec![(evil(), vec![Some(0.5), None])]],
                     note: evil(),
                 }),
-                tables: vec![Table { title: evil(), head: vec![evil(); 2], rows: vec![vec![evil(); 2]] }],
+                tables: vec![Appendix { title: evil(), head: vec![evil(); 2], rows: vec![vec![evil(); 2]] }],
                 note: evil(),
                 again: evil(),
             };

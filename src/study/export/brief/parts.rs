@@ -1,6 +1,6 @@
 //! The parts of the page.
 
-use super::{Answer, Attempt, Cell, Line, MOST_SETS, Page, Power, Question, Set, Table, Tick};
+use super::{Alternative, Appendix, Aspect, Cell, Doubt, Episode, Handout, MOST_SETS, Power, Set, Tick};
 use folkmoot_base::text::visible_lines;
 
 /// Text that a browser shows as it is, whatever stands in it.
@@ -31,7 +31,7 @@ fn mark(set: usize) -> String {
 const WIDE: usize = 3;
 
 /// The rules as a list, where columns are too narrow for them.
-pub fn rules(page: &Page) -> String {
+pub fn rules(page: &Handout) -> String {
     let rule =
         |(at, set): (usize, &Set)| format!("<p class=\"s{at}\">{}<b>{}</b> {}</p>\n", mark(at), safe(&set.name), said(set));
     if page.sets.len() > WIDE { page.sets.iter().enumerate().map(rule).collect() } else { String::new() }
@@ -44,7 +44,7 @@ fn said(set: &Set) -> String {
 }
 
 /// Rule sets side by side in these rows.
-pub fn table(page: &Page, lines: &[&Line]) -> String {
+pub fn table(page: &Handout, lines: &[&Aspect]) -> String {
     let n = page.sets.len();
     let ways = ["", "", "Two", "Three", "Four", "Five"][n];
     let head = page.sets.iter().enumerate().map(|(at, set)| {
@@ -58,7 +58,7 @@ pub fn table(page: &Page, lines: &[&Line]) -> String {
         safe(&page.common),
         head.collect::<String>()
     );
-    for Line { label, unit, cells, .. } in lines {
+    for Aspect { label, unit, cells, .. } in lines {
         let cells: String = cells.iter().enumerate().map(|(set, cell)| self::cell(set, cell)).collect();
         text += &format!(
             "<tr role=\"row\"><th role=\"rowheader\" scope=\"row\">{}<p class=\"small\">{}</p></th>\n{cells}</tr>\n",
@@ -100,7 +100,7 @@ fn bar(length: f64, range: &str) -> String {
     )
 }
 
-pub fn way(page: &Page, attempt: &Attempt) -> String {
+pub fn way(page: &Handout, attempt: &Episode) -> String {
     let endings = ["", "", "two", "three", "four", "five"][page.sets.len()];
     let lane = |(set, (length, beside, end)): (usize, &(f64, String, String))| {
         // Words stand behind the way, or on the free side of a long one.
@@ -121,17 +121,17 @@ pub fn way(page: &Page, attempt: &Attempt) -> String {
     format!("<section>\n<h2>One attempt, {endings} endings</h2>\n<p>{}</p>\n{lanes}</section>\n", safe(&attempt.told))
 }
 
-pub fn asked(page: &Page, question: &Question) -> String {
-    let words = |answer: &Answer| {
+pub fn asked(page: &Handout, question: &Doubt) -> String {
+    let words = |answer: &Alternative| {
         let words = if answer.is_assumed { format!("<b>{}</b>", safe(&answer.words)) } else { safe(&answer.words) };
         format!("<p class=\"answer\">{words}</p>")
     };
-    let set = |answer: &Answer| answer.best.map_or_else(String::new, |set| format!(" s{set}"));
-    let best = |answers: &[Answer]| {
+    let set = |answer: &Alternative| answer.best.map_or_else(String::new, |set| format!(" s{set}"));
+    let best = |answers: &[Alternative]| {
         let name = answers[0].best.map_or_else(|| "no clear choice".to_owned(), |set| safe(&page.sets[set].name));
         format!("<p class=\"best{}\" style=\"grid-column: span {}\"><b>{name}</b></p>", set(&answers[0]), answers.len())
     };
-    let means = |answer: &Answer| format!("<p class=\"means{}\">{}</p>", set(answer), safe(&answer.means));
+    let means = |answer: &Alternative| format!("<p class=\"means{}\">{}</p>", set(answer), safe(&answer.means));
     let answers = &question.answers;
     format!(
         "<div class=\"asked\"><h3>{}<p class=\"small\">and the best choice then</p></h3><div class=\"answers\" style=\"--steps: {}\">{}{}{}</div></div>\n",
@@ -143,7 +143,7 @@ pub fn asked(page: &Page, question: &Question) -> String {
     )
 }
 
-pub fn power(page: &Page, power: &Power) -> String {
+pub fn power(page: &Handout, power: &Power) -> String {
     let head: String =
         power.columns.iter().map(|column| format!("<th role=\"columnheader\" scope=\"col\">{}</th>", safe(column))).collect();
     let cell = |share: &Option<f64>| match share {
@@ -173,13 +173,13 @@ pub fn power(page: &Page, power: &Power) -> String {
 }
 
 /// Tables for those who check the page, on pages of their own.
-pub fn data(tables: &[Table]) -> String {
+pub fn data(tables: &[Appendix]) -> String {
     let cells = |row: &[String], tag: &str| {
         let [name, others @ ..] = row else { return String::new() };
         let others: String = others.iter().map(|cell| format!("<{tag}>{}</{tag}>", safe(cell))).collect();
         format!("<tr><th>{}</th>{others}</tr>\n", safe(name))
     };
-    let one = |table: &Table| {
+    let one = |table: &Appendix| {
         let head = if table.head.is_empty() { String::new() } else { format!("<thead>{}</thead>", cells(&table.head, "th")) };
         let rows: String = table.rows.iter().map(|row| cells(row, "td")).collect();
         format!("<h2>{}</h2>\n<table>{head}<tbody>\n{rows}</tbody></table>\n", safe(&table.title))
@@ -195,11 +195,11 @@ pub fn data(tables: &[Table]) -> String {
 const ON_SLIDE: usize = 3;
 
 /// The page in short, as wide as a screen: shown while the address ends in `#slide`.
-pub fn slide(page: &Page, lead: &str) -> String {
-    let differs = |line: &&Line| line.cells.iter().any(|cell| cell.tick != Tick::Best);
+pub fn slide(page: &Handout, lead: &str) -> String {
+    let differs = |line: &&Aspect| line.cells.iter().any(|cell| cell.tick != Tick::Best);
     let first = page.lines.iter().filter(|line| line.leads);
     let others = page.lines.iter().filter(differs).filter(|line| !line.leads);
-    let lines: Vec<&Line> = first.chain(others).take(ON_SLIDE).collect();
+    let lines: Vec<&Aspect> = first.chain(others).take(ON_SLIDE).collect();
     let question = page
         .questions
         .first()

@@ -1,6 +1,6 @@
 //! From numbers to places: a scale with round steps, and the lines and labels along it.
 
-use super::canvas::{Canvas, Side};
+use super::canvas::{Anchor, Canvas};
 use super::number;
 use super::style::{GREY, GRID, NOTE, PALE, SMALL, THIN};
 
@@ -159,11 +159,11 @@ pub fn along(canvas: &mut Canvas, frame: Frame, scale: &Scale, unit: &str, what:
     for (value, label) in scale.ticks() {
         let x = scale.at(value, frame.left, frame.right);
         canvas.line(&[(x, frame.top), (x, frame.bottom)], THIN, GRID);
-        canvas.text(&format!("{label}{unit}"), (x, frame.bottom + 6.0), Side::Middle, NOTE);
+        canvas.text(&format!("{label}{unit}"), (x, frame.bottom + 6.0), Anchor::Middle, NOTE);
     }
     canvas.line(&[(frame.left, frame.bottom), (frame.right, frame.bottom)], THIN, GREY);
     let middle = (frame.left + frame.right) / 2.0;
-    canvas.text(what, (middle, frame.bottom + 22.0), Side::Middle, NOTE);
+    canvas.text(what, (middle, frame.bottom + 22.0), Anchor::Middle, NOTE);
 }
 
 /// Level lines at the round numbers, and their labels to the left.
@@ -171,7 +171,7 @@ pub fn upward(canvas: &mut Canvas, frame: Frame, scale: &Scale, unit: &str) {
     level(canvas, frame, scale);
     for (value, label) in scale.ticks() {
         let y = scale.at(value, frame.bottom, frame.top);
-        canvas.text(&format!("{label}{unit}"), (frame.left - 7.0, y - SMALL * 0.55), Side::Right, NOTE);
+        canvas.text(&format!("{label}{unit}"), (frame.left - 7.0, y - SMALL * 0.55), Anchor::Right, NOTE);
     }
 }
 

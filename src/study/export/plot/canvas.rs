@@ -5,7 +5,7 @@
 //! as large and the view box scales it down.
 
 use super::stroke::strokes;
-use super::style::{Ink, LEADING, Look, MARGIN, Type, WHITE};
+use super::style::{Ink, LEADING, LineStyle, MARGIN, Type, WHITE};
 use crate::error::Error;
 use folkmoot_base::text::{shortened, visible, visible_lines};
 use plotters::coord::Shift;
@@ -35,7 +35,7 @@ pub const FONTS: [&[u8]; 2] = [include_bytes!("font/OpenSans-Regular.ttf"), incl
 
 /// Which side of a text its position is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Side {
+pub enum Anchor {
     /// It begins there.
     Left,
     /// Its middle is there.
@@ -113,7 +113,7 @@ impl Canvas<'_> {
     }
 
     /// The same with gaps: `dash` holds the lengths of strokes and gaps in turn.
-    pub fn dashed(&mut self, points: &[(f64, f64)], width: f64, look: Look) {
+    pub fn dashed(&mut self, points: &[(f64, f64)], width: f64, look: LineStyle) {
         if look.dash.is_empty() {
             return self.line(points, width, look.ink);
         }
@@ -144,11 +144,11 @@ impl Canvas<'_> {
     }
 
     /// One line of text; `at` is the side of its top.
-    pub fn text(&mut self, text: &str, at: (f64, f64), side: Side, look: Type) {
+    pub fn text(&mut self, text: &str, at: (f64, f64), side: Anchor, look: Type) {
         let h = match side {
-            Side::Left => HPos::Left,
-            Side::Middle => HPos::Center,
-            Side::Right => HPos::Right,
+            Anchor::Left => HPos::Left,
+            Anchor::Middle => HPos::Center,
+            Anchor::Right => HPos::Right,
         };
         let style = style(look).pos(Pos::new(h, VPos::Top));
         // XML refuses a control character, and the whole picture with it.
@@ -159,7 +159,7 @@ impl Canvas<'_> {
     /// Lines of text from the left margin on, the first of them at `top`.
     pub fn lines(&mut self, lines: &[String], top: f64, look: Type) {
         for (idx, line) in lines.iter().enumerate() {
-            self.text(line, (MARGIN, top + idx as f64 * look.size * LEADING), Side::Left, look);
+            self.text(line, (MARGIN, top + idx as f64 * look.size * LEADING), Anchor::Left, look);
         }
     }
 
@@ -264,8 +264,8 @@ mod tests {
             ["a\u{1}b\u{1b}[31m", "\u{9b}\u{202e}\u{fffe}", "<script>&amp;]]>", "山田 👩‍🌾 Zoe\u{308}", "", "two\nlines", &long]
         {
             let svg = sheet((200.0, 100.0), text, text, |canvas| {
-                wrapped(text, 100.0, LOOK).iter().for_each(|line| canvas.text(line, (1.0, 1.0), Side::Left, LOOK));
-                canvas.text(text, (1.0, 1.0), Side::Middle, LOOK);
+                wrapped(text, 100.0, LOOK).iter().for_each(|line| canvas.text(line, (1.0, 1.0), Anchor::Left, LOOK));
+                canvas.text(text, (1.0, 1.0), Anchor::Middle, LOOK);
             });
             let svg = svg.unwrap_or_else(|error| panic!("{text:?}: {error}"));
             assert!(crate::export::plot::png(&svg).is_ok(), "{text:?}");

@@ -1,11 +1,11 @@
 //! Which groups get a line of their own in a picture, and how it looks in all of its panels.
 
-use super::style::{LOOKS, Look};
+use super::style::{LOOKS, LineStyle};
 
 /// A look for each group that has one, in the order of the groups; `weights` says how much each group matters in the picture.
 ///
 /// Groups that matter nothing get none. If there are more others than looks, those that matter most get one.
-pub fn cast(weights: &[f64]) -> Vec<Option<Look>> {
+pub fn cast(weights: &[f64]) -> Vec<Option<LineStyle>> {
     let mut shown: Vec<usize> = (0..weights.len()).filter(|&idx| weights[idx] > 0.0).collect();
     if shown.len() > LOOKS.len() {
         shown = foremost(weights, LOOKS.len() - 1);

@@ -1,9 +1,9 @@
 //! Panel: how long decisions take. One histogram over runs per delay, and under it the mean with its interval.
 
 use super::axis::{Frame, Scale, along};
-use super::canvas::{Canvas, Side};
+use super::canvas::{Anchor, Canvas};
 use super::style::{GREY, LIGHT_BLUE, NAME, NOTE, RED, SMALL, TEXT, VALUE};
-use super::{Story, number::Measure, panel, spans};
+use super::{Story, number::Notation, panel, spans};
 
 /// What is drawn, and what it is called.
 const ROWS: [(&str, &str); 2] =
@@ -48,20 +48,20 @@ fn row(canvas: &mut Canvas, frame: Frame, scale: &Scale, story: &Story, (id, nam
         canvas.fill_box((edge(idx as f64 - 0.5) + 0.4, top), (edge(idx as f64 + 0.5) - 0.4, base), LIGHT_BLUE);
     }
     canvas.line(&[(frame.left, base), (frame.right, base)], 0.6, GREY);
-    canvas.text(name, (frame.left + 6.0, frame.top + 3.0), Side::Left, NAME);
+    canvas.text(name, (frame.left + 6.0, frame.top + 3.0), Anchor::Left, NAME);
     let Some(summary) = story.summary(id) else {
-        return canvas.text("no value", (frame.left + 6.0, base + 8.0), Side::Left, NOTE);
+        return canvas.text("no value", (frame.left + 6.0, base + 8.0), Anchor::Left, NOTE);
     };
     let (mean, y) = (summary.mean, base + 12.0);
     let at = |value: f64| scale.at(value, frame.left, frame.right);
     let (low, high) = spans::ends(summary);
     spans::mean(canvas, summary, y, RED, at);
-    let text = Measure::DAYS.words(summary);
+    let text = Notation::DAYS.words(summary);
     let right_half = at(mean) > (frame.left + frame.right) / 2.0;
     let (x, side) = if right_half {
-        (at(low).min(at(mean) - 3.0) - 7.0, Side::Right)
+        (at(low).min(at(mean) - 3.0) - 7.0, Anchor::Right)
     } else {
-        (at(high).max(at(mean) + 3.0) + 7.0, Side::Left)
+        (at(high).max(at(mean) + 3.0) + 7.0, Anchor::Left)
     };
     canvas.text(&text, (x, y - SMALL * 0.55), side, VALUE);
 }

@@ -14,7 +14,7 @@
 //! # Source
 //! Cohen, "Statistical Power Analysis for the Behavioral Sciences" (1988), 2.2.
 
-use super::canvas::{Canvas, Side, described, height_of, sheet, width_of, wrapped};
+use super::canvas::{Anchor, Canvas, described, height_of, sheet, width_of, wrapped};
 use super::style::{BLUE, GREY, GRID, HEAD, Ink, MARGIN, NAME, NOTE, PALE, RED, STRONG, TEXT, THICK, THIN, WHITE, WIDTH};
 use crate::error::Error;
 use crate::export::{Effect, Picture};
@@ -49,7 +49,7 @@ pub fn draw(picture: &Picture, effects: &[Effect]) -> Result<String, Error> {
 
 fn rows(canvas: &mut Canvas, rows: &[Effect], top: f64, bottom: f64) {
     if rows.is_empty() {
-        return canvas.text("no metric differs in any run", (MARGIN, top), Side::Left, NAME);
+        return canvas.text("no metric differs in any run", (MARGIN, top), Anchor::Left, NAME);
     }
     let widest = |of: fn(&Effect) -> &str| rows.iter().map(|row| width_of(of(row), STRONG)).fold(0.0, f64::max);
     let (left, right) = (MARGIN + widest(|row| &row.name) + 18.0, WIDTH - MARGIN - widest(|row| &row.words) - 18.0);
@@ -65,8 +65,8 @@ fn rows(canvas: &mut Canvas, rows: &[Effect], top: f64, bottom: f64) {
         let y = top + (idx as f64 + 0.5) * ROW;
         let look = if row.sure { STRONG } else { NAME };
         canvas.line(&[(left, y), (right, y)], THIN, GRID);
-        canvas.text(&row.name, (left - 12.0, y - TEXT * 0.55), Side::Right, look);
-        canvas.text(&row.words, (right + 12.0, y - TEXT * 0.55), Side::Left, look);
+        canvas.text(&row.name, (left - 12.0, y - TEXT * 0.55), Anchor::Right, look);
+        canvas.text(&row.words, (right + 12.0, y - TEXT * 0.55), Anchor::Left, look);
         let x = |value: f64| at(value / row.spread.max(f64::MIN_POSITIVE));
         let (ink, hollow) = ink(row);
         canvas.line(&[(x(row.low), y), (x(row.high), y)], THICK, ink);

@@ -2,8 +2,8 @@
 
 use super::Story;
 use super::axis::{Frame, Scale, along, upward};
-use super::canvas::{Canvas, Side, width_of};
-use super::number::Measure;
+use super::canvas::{Anchor, Canvas, width_of};
+use super::number::Notation;
 use super::panel;
 use super::spans::ends;
 use super::style::{BLUE, RED, THICK, VALUE, WHITE};
@@ -37,8 +37,10 @@ pub fn draw(canvas: &mut Canvas, frame: Frame, story: &Story) {
         canvas.dot(at(harm, good), 2.6, BLUE.faint(cover));
     }
     cross(canvas, harm, good, at);
-    let lines =
-        [format!("{} of harm passed", Measure::PERCENT.words(harm)), format!("{} of good blocked", Measure::PERCENT.words(good))];
+    let lines = [
+        format!("{} of harm passed", Notation::PERCENT.words(harm)),
+        format!("{} of good blocked", Notation::PERCENT.words(good)),
+    ];
     let dots: Vec<(f64, f64)> = pairs.iter().map(|&(harm, good)| at(harm, good)).collect();
     label(canvas, frame, &lines, &dots);
 }
@@ -68,6 +70,6 @@ fn label(canvas: &mut Canvas, frame: Frame, lines: &[String], dots: &[(f64, f64)
     let Some((left, top)) = corners.min_by_key(hidden) else { return };
     canvas.fill_box((left, top), (left + width, top + height), WHITE.faint(0.85));
     for (idx, line) in lines.iter().enumerate() {
-        canvas.text(line, (left + 6.0, top + 3.0 + 16.0 * idx as f64), Side::Left, VALUE);
+        canvas.text(line, (left + 6.0, top + 3.0 + 16.0 * idx as f64), Anchor::Left, VALUE);
     }
 }

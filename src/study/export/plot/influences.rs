@@ -10,7 +10,7 @@
 //! ```
 
 use super::axis::{Frame, Scale, along, upward};
-use super::canvas::{Canvas, Side, width_of};
+use super::canvas::{Anchor, Canvas, width_of};
 use super::labels::shortened;
 use super::style::{BLUE, GREY, Ink, NAME, NOTE, PALE, RED, SMALL, TEXT, THICK, THIN, WHITE};
 use super::{leaf, panel};
@@ -33,14 +33,14 @@ const EXPLAINED: &str = "Dots are estimates, lines their 95 % intervals. In 19 o
     without influence goes beyond its grey tick: dots beyond it are blue, others grey and hollow.";
 
 /// What one outcome depends on, and what stands below.
-type Outcome = (Ranking<Influence>, Option<Beside>);
+type Block = (Ranking<Influence>, Option<Beside>);
 
 /// Draws it as SVG.
 ///
 /// # Errors
 /// When it cannot be drawn.
-pub fn draw(picture: &Picture, outcomes: &[Outcome]) -> Result<String, Error> {
-    let high = |(ranking, beside): &Outcome| {
+pub fn draw(picture: &Picture, outcomes: &[Block]) -> Result<String, Error> {
+    let high = |(ranking, beside): &Block| {
         let below = beside.as_ref().map_or(0.0, |beside| below(beside, ranking) + panel::AXIS + ABOVE);
         panel::row(ranked(ranking)) + below
     };
@@ -64,7 +64,7 @@ fn below(beside: &Beside, ranking: &Ranking<Influence>) -> f64 {
     }
 }
 
-fn row(canvas: &mut Canvas, (ranking, beside): &Outcome, room: Frame) {
+fn row(canvas: &mut Canvas, (ranking, beside): &Block, room: Frame) {
     let room = panel::headed(canvas, room, &ranking.heading, &ranking.note);
     dots(canvas, Frame { bottom: room.top + ranked(ranking), ..room }, &ranking.rows, &ranking.what);
     let Some(beside) = beside else { return };
@@ -97,7 +97,7 @@ fn dots(canvas: &mut Canvas, room: Frame, influences: &[Influence], what: &str) 
     let high = (frame.bottom - frame.top) / shown.len().max(1) as f64;
     for (idx, (one, name)) in shown.iter().zip(names).enumerate() {
         let y = frame.top + (idx as f64 + 0.5) * high;
-        canvas.text(&name, (frame.left - 9.0, y - TEXT * 0.55), Side::Right, NAME);
+        canvas.text(&name, (frame.left - 9.0, y - TEXT * 0.55), Anchor::Right, NAME);
         mark(canvas, one, y, &x);
     }
 }
@@ -125,7 +125,7 @@ fn spread(canvas: &mut Canvas, room: Frame, spreads: &[(String, f64, f64)], [acr
     let (wide, high) = (Scale::to(largest(|one| one.1), 5), Scale::to(largest(|one| one.2), 5));
     along(canvas, frame, &wide, "", across);
     upward(canvas, frame, &high, "");
-    canvas.text(up, (frame.left - panel::NUMBERS, frame.top - 19.0), Side::Left, NOTE);
+    canvas.text(up, (frame.left - panel::NUMBERS, frame.top - 19.0), Anchor::Left, NOTE);
     // As large as the effect itself: more than that is not one direction any more.
     let end = wide.max.min(high.max);
     let at = |across: f64, up: f64| (wide.at(across, frame.left, frame.right), high.at(up, frame.bottom, frame.top));
@@ -145,7 +145,7 @@ fn spread(canvas: &mut Canvas, room: Frame, spreads: &[(String, f64, f64)], [acr
                 && !others.any(|(_, place)| room.meets(&Frame::around(*place, 4.0)))
         };
         if let Some(room) = [x + 7.0, x - 7.0 - long].map(lines).into_iter().find(free) {
-            canvas.text(name, (room.left, y - SMALL * 0.55), Side::Left, NOTE);
+            canvas.text(name, (room.left, y - SMALL * 0.55), Anchor::Left, NOTE);
             taken.push(room);
         }
     }

@@ -2,7 +2,7 @@
 
 use super::RunValues;
 use crate::folder::series::{Spread, spread};
-use crate::folder::{Answer, Finding, known};
+use crate::folder::{Finding, Statistics, known};
 use folkmoot_base::dice::{Dice, Key, Purpose};
 use folkmoot_model::metrics::{Column, Columns, Unit};
 use folkmoot_model::scenario::{Group, PRESETS, Scenario};
@@ -30,7 +30,7 @@ pub fn found(scenario: &Scenario, n: u64, money: bool) -> (RunValues, Vec<Findin
         };
         let last = at(DATES);
         kept.keep(&column.id, &last);
-        findings.push(Answer::of(&mut known(&last).collect::<Vec<f64>>(), column.unit.kind()).about(column));
+        findings.push(Statistics::of(&mut known(&last).collect::<Vec<f64>>(), column.unit.kind()).about(column));
         if column.has_series() {
             spreads.extend((1..=DATES).map(|date| spread(61.0 * date as f64, column.id.clone(), &at(date))));
         }

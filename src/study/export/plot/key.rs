@@ -1,6 +1,6 @@
 //! What the signs of a picture mean: short lines, bands and dots with a word beside each.
 
-use super::canvas::{Canvas, Side, width_of};
+use super::canvas::{Anchor, Canvas, width_of};
 use super::style::{BLUE, COVERS, Ink, NOTE, RED, SMALL, THICK};
 use crate::tables::Over;
 
@@ -80,7 +80,7 @@ pub fn from_left(canvas: &mut Canvas, at: (f64, f64), signs: &[Sign]) {
     let mut left = at.0;
     for sign in signs {
         sign.draw(canvas, left, at.1 + SMALL * 0.55);
-        canvas.text(&sign.word(), (left + WIDE + BEFORE_WORD, at.1), Side::Left, NOTE);
+        canvas.text(&sign.word(), (left + WIDE + BEFORE_WORD, at.1), Anchor::Left, NOTE);
         left += sign.width() + BEFORE_NEXT;
     }
 }

@@ -2,8 +2,8 @@
 //! a thin line leads to each.
 
 use super::axis::Frame;
-use super::canvas::{Canvas, Side, width_of};
-use super::style::{Look, SMALL, THICK, THIN, Type, WORD};
+use super::canvas::{Anchor, Canvas, width_of};
+use super::style::{LineStyle, SMALL, THICK, THIN, Type, WORD};
 use folkmoot_base::text;
 
 /// Space right of a frame that the signs before the words take.
@@ -18,7 +18,7 @@ pub struct Label {
     /// The word.
     pub text: String,
     /// How the line looks.
-    pub look: Look,
+    pub look: LineStyle,
 }
 
 /// Space that words right of a frame need, at most `most`, points.
@@ -37,7 +37,7 @@ pub fn draw(canvas: &mut Canvas, frame: Frame, width: f64, mut labels: Vec<Label
         let x = |offset: f64| frame.right + offset;
         canvas.line(&[(x(2.0), label.y), (x(4.0), label.y), (x(12.0), y), (x(14.0), y)], THIN, label.look.ink);
         canvas.dashed(&[(x(14.0), y), (x(32.0), y)], THICK, label.look);
-        canvas.text(text, (x(SIGNS), y - SMALL * 0.55), Side::Left, WORD);
+        canvas.text(text, (x(SIGNS), y - SMALL * 0.55), Anchor::Left, WORD);
     }
 }
 

@@ -5,7 +5,7 @@ use super::canvas::Canvas;
 use super::labels::{self, Label};
 use super::over_time::{Ground, last_day};
 use super::panel::NUMBERS;
-use super::style::{Look, OTHERS, THICK, THIN};
+use super::style::{LineStyle, OTHERS, THICK, THIN};
 use crate::folder::Date;
 
 /// Cover of a band, which lies on others.
@@ -19,14 +19,14 @@ pub struct Line {
     /// Its name.
     pub label: String,
     /// How it looks; `None` to show it in grey with others.
-    pub look: Option<Look>,
+    pub look: Option<LineStyle>,
     /// Its values, shares.
     pub dates: Vec<Date>,
 }
 
 /// What a line is in this panel.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Part {
+enum Emphasis {
     Own,
     Other,
     Zero,
@@ -34,13 +34,13 @@ enum Part {
 }
 
 impl Line {
-    fn part(&self) -> Part {
+    fn part(&self) -> Emphasis {
         let mut means = self.dates.iter().filter_map(|date| date.mean).peekable();
         match (means.peek().is_some(), means.all(|mean| mean.abs() < 1e-12), self.look) {
-            (false, _, _) => Part::Absent,
-            (true, true, _) => Part::Zero,
-            (true, false, Some(_)) => Part::Own,
-            (true, false, None) => Part::Other,
+            (false, _, _) => Emphasis::Absent,
+            (true, true, _) => Emphasis::Zero,
+            (true, false, Some(_)) => Emphasis::Own,
+            (true, false, None) => Emphasis::Other,
         }
     }
 
@@ -65,21 +65,21 @@ pub fn draw(canvas: &mut Canvas, room: Frame, lines: &[Line], beside: f64) {
     ground.draw(canvas, " %");
     let percent = |line: &Line| -> Vec<Date> { line.dates.iter().map(|date| date.times(100.0)).collect() };
     let drawn = |part| lines.iter().filter(move |line| line.part() == part);
-    for line in drawn(Part::Zero).take(1).chain(drawn(Part::Other)) {
+    for line in drawn(Emphasis::Zero).take(1).chain(drawn(Emphasis::Other)) {
         stretches(canvas, &ground, &percent(line), OTHERS, THIN);
     }
-    for (line, look) in drawn(Part::Own).filter_map(|line| Some((line, line.look?))) {
+    for (line, look) in drawn(Emphasis::Own).filter_map(|line| Some((line, line.look?))) {
         for band in ground.bands(&percent(line), 1, 3) {
             canvas.fill(&band, look.ink.faint(COVER));
         }
     }
-    for (line, look) in drawn(Part::Own).filter_map(|line| Some((line, line.look?))) {
+    for (line, look) in drawn(Emphasis::Own).filter_map(|line| Some((line, line.look?))) {
         stretches(canvas, &ground, &percent(line), look, THICK);
     }
     labels::draw(canvas, frame, beside, ends(lines, &texts(lines), &ground));
 }
 
-fn stretches(canvas: &mut Canvas, ground: &Ground, dates: &[Date], look: Look, width: f64) {
+fn stretches(canvas: &mut Canvas, ground: &Ground, dates: &[Date], look: LineStyle, width: f64) {
     for stretch in ground.stretches(dates.iter().map(|date| (date.day, date.mean))) {
         canvas.dashed(&stretch, width, look);
         if let [only] = stretch.as_slice() {
@@ -90,7 +90,7 @@ fn stretches(canvas: &mut Canvas, ground: &Ground, dates: &[Date], look: Look, w
 
 /// The words beside the panel: the names of own lines, then of the others together, then of those that are 0 throughout.
 fn texts(lines: &[Line]) -> Vec<String> {
-    let own = lines.iter().filter(|line| line.part() == Part::Own).map(|line| line.label.clone());
+    let own = lines.iter().filter(|line| line.part() == Emphasis::Own).map(|line| line.label.clone());
     let together = |part, word: &str| {
         let mut names = lines.iter().filter(|line| line.part() == part).map(|line| &line.label);
         match (names.next(), names.count()) {
@@ -99,18 +99,18 @@ fn texts(lines: &[Line]) -> Vec<String> {
             (Some(_), more) => Some(format!("{} {word}", more + 1)),
         }
     };
-    own.chain(together(Part::Other, "others")).chain(together(Part::Zero, "groups at 0")).collect()
+    own.chain(together(Emphasis::Other, "others")).chain(together(Emphasis::Zero, "groups at 0")).collect()
 }
 
 /// The same words with the heights of the lines' ends.
 fn ends(lines: &[Line], texts: &[String], ground: &Ground) -> Vec<Label> {
     let height = |value: f64| ground.at(0.0, 100.0 * value).1;
-    let own = lines.iter().filter(|line| line.part() == Part::Own);
+    let own = lines.iter().filter(|line| line.part() == Emphasis::Own);
     let own = own.filter_map(|line| Some((height(line.end()?.1), line.look?)));
     let others: Vec<f64> =
-        lines.iter().filter(|line| line.part() == Part::Other).filter_map(|line| Some(line.end()?.1)).collect();
+        lines.iter().filter(|line| line.part() == Emphasis::Other).filter_map(|line| Some(line.end()?.1)).collect();
     let middle = (!others.is_empty()).then(|| (height(others.iter().sum::<f64>() / others.len() as f64), OTHERS));
-    let zero = lines.iter().any(|line| line.part() == Part::Zero).then(|| (height(0.0), OTHERS));
+    let zero = lines.iter().any(|line| line.part() == Emphasis::Zero).then(|| (height(0.0), OTHERS));
     let places = own.chain(middle).chain(zero);
     places.zip(texts).map(|((y, look), text)| Label { y, text: text.clone(), look }).collect()
 }

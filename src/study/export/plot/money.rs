@@ -10,7 +10,7 @@ use super::number::amount;
 use super::over_time::{Ground, last_day, reason};
 use super::page::Page;
 use super::panel::{self, headed};
-use super::style::{BLACK, BLUE, GREEN, Look, ORANGE, RED, SKY, THICK, THIN, WHITE};
+use super::style::{BLACK, BLUE, GREEN, LineStyle, ORANGE, RED, SKY, THICK, THIN, WHITE};
 use super::{Story, findings, ribbon};
 use crate::folder::Date;
 
@@ -25,12 +25,12 @@ const STACK: f64 = 230.0;
 const PLOT: f64 = 130.0;
 
 /// What can still be decided on lies at the bottom; what is gone lies on top.
-const AREAS: [(&str, &str, Look); 5] = [
-    ("money_uncommitted", "free", Look { ink: BLUE, dash: &[] }),
-    ("money_committed", "promised", Look { ink: SKY, dash: &[] }),
-    ("money_spent", "spent on work", Look { ink: GREEN, dash: &[] }),
-    ("money_diverted", "stolen", Look { ink: RED, dash: &[] }),
-    ("money_withdrawn", "taken by leavers", Look { ink: ORANGE, dash: &[] }),
+const AREAS: [(&str, &str, LineStyle); 5] = [
+    ("money_uncommitted", "free", LineStyle { ink: BLUE, dash: &[] }),
+    ("money_committed", "promised", LineStyle { ink: SKY, dash: &[] }),
+    ("money_spent", "spent on work", LineStyle { ink: GREEN, dash: &[] }),
+    ("money_diverted", "stolen", LineStyle { ink: RED, dash: &[] }),
+    ("money_withdrawn", "taken by leavers", LineStyle { ink: ORANGE, dash: &[] }),
 ];
 const PAID_IN: &str = "money_paid_in";
 const PLEDGED: &str = "money_pledged";
@@ -39,7 +39,7 @@ const RUNWAY: &str = "runway_days";
 /// An amount over time: an area, or the line of a sum.
 struct Amount<'d> {
     label: &'static str,
-    look: Look,
+    look: LineStyle,
     /// Mean over runs at each date.
     dates: &'d [Date],
 }
@@ -84,7 +84,7 @@ fn totals<'s>(story: &'s Story) -> Vec<Amount<'s>> {
         (Some(paid_in), Some(pledged)) => (paid_in - pledged).abs() > 1e-6 * pledged.abs(),
         _ => true,
     });
-    let line = |label, dates, dash| Amount { label, look: Look { ink: BLACK, dash }, dates };
+    let line = |label, dates, dash| Amount { label, look: LineStyle { ink: BLACK, dash }, dates };
     match (pledged.is_empty(), differs) {
         (true, _) => vec![line("paid in", paid_in, &[])],
         (false, false) => vec![line("pledged and paid in", paid_in, &[])],

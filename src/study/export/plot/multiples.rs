@@ -1,7 +1,7 @@
 //! The same panel for many things: one small ribbon each, all on the same scales.
 
 use super::axis::{self, Frame, upward};
-use super::canvas::{Canvas, Side};
+use super::canvas::{Anchor, Canvas};
 use super::labels::shortened;
 use super::over_time::{Ground, last_day, reason};
 use super::panel::{self, NUMBERS};
@@ -54,12 +54,12 @@ pub fn draw(canvas: &mut Canvas, room: Frame, all: &[Multiple], why: &str) {
         let left = room.left + NUMBERS + (idx % columns) as f64 * (wide + BETWEEN);
         let top = room.top + (idx / columns) as f64 * (ABOVE + PLOT + BELOW) + ABOVE;
         let frame = Frame { left, top, right: left + wide, bottom: top + PLOT };
-        canvas.text(&label, (left, top - ABOVE), Side::Left, NAME);
+        canvas.text(&label, (left, top - ABOVE), Anchor::Left, NAME);
         let ground = Ground::new(frame, last, up);
         let has_below = idx + columns < shown.len();
         ground_of(canvas, &ground, idx % columns == 0, !has_below);
         if one.dates.iter().all(|date| date.mean.is_none()) {
-            canvas.text("no value", (left + wide / 2.0, top + PLOT / 2.0 - SMALL), Side::Middle, NOTE);
+            canvas.text("no value", (left + wide / 2.0, top + PLOT / 2.0 - SMALL), Anchor::Middle, NOTE);
         }
         ribbon::on(canvas, &ground, one.dates);
     }

@@ -1,4 +1,4 @@
-//! Numbers as people read them. Shares are printed as percent by giving `Measure::PERCENT`.
+//! Numbers as people read them. Shares are printed as percent by giving `Notation::PERCENT`.
 
 use folkmoot_base::stats::Summary;
 use folkmoot_model::scenario::thousands_apart;
@@ -9,7 +9,7 @@ const MINUS: char = '\u{2212}';
 
 /// How a measured value is written.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Measure {
+pub struct Notation {
     /// What a value is multiplied by.
     pub factor: f64,
     /// Digits after the point.
@@ -18,13 +18,13 @@ pub struct Measure {
     pub suffix: &'static str,
 }
 
-impl Measure {
+impl Notation {
     /// A share.
-    pub const PERCENT: Measure = Measure { factor: 100.0, places: 1, suffix: " %" };
+    pub const PERCENT: Notation = Notation { factor: 100.0, places: 1, suffix: " %" };
     /// A length of time.
-    pub const DAYS: Measure = Measure { factor: 1.0, places: 1, suffix: " days" };
+    pub const DAYS: Notation = Notation { factor: 1.0, places: 1, suffix: " days" };
     /// A mean of counts.
-    pub const COUNT: Measure = Measure { factor: 1.0, places: 2, suffix: "" };
+    pub const COUNT: Notation = Notation { factor: 1.0, places: 2, suffix: "" };
 
     /// A mean and its interval in words.
     pub fn words(self, summary: &Summary) -> String {

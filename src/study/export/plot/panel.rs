@@ -1,7 +1,7 @@
 //! A panel: its question, a note on what is drawn, and the place for it.
 
 use super::axis::Frame;
-use super::canvas::{Canvas, Side};
+use super::canvas::{Anchor, Canvas};
 use super::style::{GAP, GRID, NOTE, PANEL, SMALL, THIN};
 
 /// Space for the heading.
@@ -24,8 +24,8 @@ pub fn parts(row: Frame, n: usize) -> impl Iterator<Item = Frame> {
 
 /// Writes the heading; returns the place between heading and axis, over the whole width.
 pub fn headed(canvas: &mut Canvas, room: Frame, question: &str, note: &str) -> Frame {
-    canvas.text(question, (room.left, room.top), Side::Left, PANEL);
-    canvas.text(note, (room.left, room.top + 19.0), Side::Left, NOTE);
+    canvas.text(question, (room.left, room.top), Anchor::Left, PANEL);
+    canvas.text(note, (room.left, room.top + 19.0), Anchor::Left, NOTE);
     Frame { top: room.top + HEAD, bottom: room.bottom - AXIS, ..room }
 }
 
@@ -33,5 +33,5 @@ pub fn headed(canvas: &mut Canvas, room: Frame, question: &str, note: &str) -> F
 pub fn nothing(canvas: &mut Canvas, frame: Frame, why: &str) {
     canvas.outline((frame.left, frame.top), (frame.right, frame.bottom), THIN, GRID);
     let middle = ((frame.left + frame.right) / 2.0, (frame.top + frame.bottom) / 2.0 - SMALL / 2.0);
-    canvas.text(&format!("no value: {why}"), middle, Side::Middle, NOTE);
+    canvas.text(&format!("no value: {why}"), middle, Anchor::Middle, NOTE);
 }

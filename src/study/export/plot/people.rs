@@ -4,7 +4,7 @@ use super::axis::Frame;
 use super::canvas::Canvas;
 use super::cast::foremost;
 use super::multiples::{self, Multiple};
-use super::number::Measure;
+use super::number::Notation;
 use super::page::Page;
 use super::panel::{self, NUMBERS, headed};
 use super::spans::{self, Across, Span};
@@ -63,7 +63,7 @@ fn exits(canvas: &mut Canvas, room: Frame, story: &Story) {
     };
     let counts = story.scenario.groups.iter().map(|group| group.count);
     let spans: Vec<Span> = counts.zip(story.groups(EXITS)).map(span).collect();
-    let across = Across { measure: Measure::COUNT, unit: "", what: "members that left", why: "no run was finished" };
+    let across = Across { measure: Notation::COUNT, unit: "", what: "members that left", why: "no run was finished" };
     spans::draw(canvas, room, &spans, &across);
 }
 

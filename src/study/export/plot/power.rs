@@ -7,11 +7,11 @@ use super::cast::cast;
 use super::findings;
 use super::key::{self, Sign};
 use super::lines::{self, Line};
-use super::number::Measure;
+use super::number::Notation;
 use super::page::Page;
 use super::panel::{self, headed};
 use super::spans::{self, Across, Span};
-use super::style::{GREY, Look, PALE};
+use super::style::{GREY, LineStyle, PALE};
 use folkmoot_base::stats;
 use folkmoot_base::units::share_of;
 
@@ -91,17 +91,17 @@ pub fn page<'s>(story: &'s Story) -> Page<'s> {
 }
 
 /// What came of it: the decisions that a group turned.
-fn decided(canvas: &mut Canvas, room: Frame, story: &Story, looks: &[Option<Look>]) {
+fn decided(canvas: &mut Canvas, room: Frame, story: &Story, looks: &[Option<LineStyle>]) {
     let note = "decisions that would have gone another way had all of the group stayed away";
     let room = headed(canvas, room, "Who did turn decisions?", note);
-    let span = |((label, id), look): ((String, String), &Option<Look>)| Span {
+    let span = |((label, id), look): ((String, String), &Option<LineStyle>)| Span {
         label,
         summary: story.summary(&id).copied(),
         inks: [look.map_or(GREY, |look| look.ink), PALE],
     };
     let spans: Vec<Span> = story.groups(DECISIVE).into_iter().zip(looks).map(span).collect();
     let across = Across {
-        measure: Measure::PERCENT,
+        measure: Notation::PERCENT,
         unit: " %",
         what: "share of all decisions",
         why: "nothing was decided, or only several proposals together",
@@ -124,12 +124,12 @@ fn weights(story: &Story, families: &[&str]) -> Vec<f64> {
     weights
 }
 
-fn lines_of(story: &Story, family: &str, looks: &[Option<Look>]) -> Vec<Line> {
+fn lines_of(story: &Story, family: &str, looks: &[Option<LineStyle>]) -> Vec<Line> {
     let groups = story.groups(family).into_iter().zip(looks);
     groups.map(|((label, id), look)| Line { label, look: *look, dates: story.series(&id).to_vec() }).collect()
 }
 
-fn notes(story: &Story, weights: &[f64], looks: &[Option<Look>]) -> String {
+fn notes(story: &Story, weights: &[f64], looks: &[Option<LineStyle>]) -> String {
     let groups = story.groups(WEIGHT).into_iter().zip(weights.iter().zip(looks));
     let others = groups.filter(|(_, (weight, look))| look.is_none() && **weight > 0.0);
     let names: Vec<String> = others.map(|((name, _), _)| name).collect();

@@ -8,11 +8,11 @@
 //! ```
 
 use super::axis::{self, Frame, Reach, Scale};
-use super::canvas::{Canvas, Side as At, described, height_of, sheet, width_of, wrapped};
+use super::canvas::{Anchor, Canvas, described, height_of, sheet, width_of, wrapped};
 use super::labels::shortened;
 use super::panel;
 use super::style::{
-    BLUE, GAP, GREY, GRID, HEAD, Ink, Look, MARGIN, NOTE, ORANGE, PALE, PANEL, RED, SMALL, THICK, THIN, WHITE, WIDTH,
+    BLUE, GAP, GREY, GRID, HEAD, Ink, LineStyle, MARGIN, NOTE, ORANGE, PALE, PANEL, RED, SMALL, THICK, THIN, WHITE, WIDTH,
 };
 use crate::error::Error;
 use crate::export::survey::distinct;
@@ -70,14 +70,14 @@ fn way(canvas: &mut Canvas, room: Frame, region: &Region, whole: &str) {
     let scale = Scale::to(100.0, 5);
     axis::upward(canvas, frame, &scale, " %");
     axis::along(canvas, frame, &scale, " %", "coverage: cases that are inside");
-    canvas.text("density: runs inside that are cases", (frame.left, frame.top - 17.0), At::Left, NOTE);
+    canvas.text("density: runs inside that are cases", (frame.left, frame.top - 17.0), Anchor::Left, NOTE);
     let place = |coverage: f64, density: f64| {
         (scale.at(100.0 * coverage, frame.left, frame.right), scale.at(100.0 * density, frame.bottom, frame.top))
     };
     let base = place(0.0, region.way.first().map_or(0.0, |step| step.density)).1;
-    canvas.dashed(&[(frame.left, base), (frame.right, base)], THIN, Look { ink: GREY, dash: &[4.0, 3.0] });
+    canvas.dashed(&[(frame.left, base), (frame.right, base)], THIN, LineStyle { ink: GREY, dash: &[4.0, 3.0] });
     let above = base > frame.bottom - 1.5 * SMALL;
-    canvas.text(whole, (frame.left + 4.0, if above { base - 1.5 * SMALL } else { base + 3.0 }), At::Left, NOTE);
+    canvas.text(whole, (frame.left + 4.0, if above { base - 1.5 * SMALL } else { base + 3.0 }), Anchor::Left, NOTE);
     let held: Vec<(f64, f64)> = region.way.iter().filter_map(|step| step.held).map(|(c, d)| place(c, d)).collect();
     canvas.line(&held, THIN, ORANGE);
     held.iter().for_each(|&spot| canvas.dot(spot, 2.2, ORANGE));
@@ -142,7 +142,7 @@ fn plane(canvas: &mut Canvas, room: Frame, sides: &[Side; 2], spots: &[Spot]) {
     for ((value, _), label) in up.iter().zip(shortened(&words, 110.0, NOTE)) {
         let y = rulers[1].reach.at(*value, frame.bottom, frame.top);
         canvas.line(&[(frame.left, y), (frame.right, y)], THIN, GRID);
-        canvas.text(&label, (frame.left - 7.0, y - SMALL * 0.55), At::Right, NOTE);
+        canvas.text(&label, (frame.left - 7.0, y - SMALL * 0.55), Anchor::Right, NOTE);
     }
     let along = rulers[0].ticks();
     let words: Vec<&str> = along.iter().map(|(_, label)| label.as_str()).collect();
@@ -150,10 +150,10 @@ fn plane(canvas: &mut Canvas, room: Frame, sides: &[Side; 2], spots: &[Spot]) {
     for ((value, _), label) in along.iter().zip(shortened(&words, most.max(30.0), NOTE)) {
         let x = rulers[0].reach.at(*value, frame.left, frame.right);
         canvas.line(&[(x, frame.top), (x, frame.bottom)], THIN, GRID);
-        canvas.text(&label, (x, frame.bottom + 6.0), At::Middle, NOTE);
+        canvas.text(&label, (x, frame.bottom + 6.0), Anchor::Middle, NOTE);
     }
-    canvas.text(&sides[1].name, (frame.left, frame.top - 17.0), At::Left, NOTE);
-    canvas.text(&sides[0].name, ((frame.left + frame.right) / 2.0, frame.bottom + 22.0), At::Middle, NOTE);
+    canvas.text(&sides[1].name, (frame.left, frame.top - 17.0), Anchor::Left, NOTE);
+    canvas.text(&sides[0].name, ((frame.left + frame.right) / 2.0, frame.bottom + 22.0), Anchor::Middle, NOTE);
     let ((x0, x1), (y0, y1)) = (rulers[0].region(), rulers[1].region());
     let corner = (rulers[0].reach.at(x0, frame.left, frame.right), rulers[1].reach.at(y1, frame.bottom, frame.top));
     let opposite = (rulers[0].reach.at(x1, frame.left, frame.right), rulers[1].reach.at(y0, frame.bottom, frame.top));

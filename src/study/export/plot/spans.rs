@@ -5,10 +5,10 @@
 //! ```
 
 use super::axis::{Frame, Scale, along};
-use super::canvas::{Canvas, Side, width_of};
+use super::canvas::{Anchor, Canvas, width_of};
 use super::cast::foremost;
 use super::labels::shortened;
-use super::number::Measure;
+use super::number::Notation;
 use super::panel;
 use super::style::{COVERS, Ink, NAME, NOTE, SMALL, TEXT, THICK, VALUE, WHITE};
 use folkmoot_base::stats::Summary;
@@ -30,7 +30,7 @@ pub struct Span {
 /// How they are shown.
 pub struct Across<'w> {
     /// How values are written.
-    pub measure: Measure,
+    pub measure: Notation,
     /// What stands at the numbers of the axis.
     pub unit: &'w str,
     /// What the axis is.
@@ -63,17 +63,17 @@ pub fn draw(canvas: &mut Canvas, room: Frame, spans: &[Span], across: &Across) {
     let labels: Vec<&str> = shown.iter().map(|span| span.label.as_str()).collect();
     for (idx, (span, label)) in shown.iter().zip(shortened(&labels, names, NAME)).enumerate() {
         let y = frame.top + (idx as f64 + 0.5) * row;
-        canvas.text(&label, (frame.left - 10.0, y - TEXT * 0.55), Side::Right, NAME);
+        canvas.text(&label, (frame.left - 10.0, y - TEXT * 0.55), Anchor::Right, NAME);
         mark(canvas, span, y, |value| scale.at(factor * value, frame.left, frame.right));
         let look = if span.summary.is_some() { VALUE } else { NOTE };
-        canvas.text(&value(span, across), (frame.right + 12.0, y - SMALL * 0.55), Side::Left, look);
+        canvas.text(&value(span, across), (frame.right + 12.0, y - SMALL * 0.55), Anchor::Left, look);
     }
     if !rest.is_empty() {
         let y = frame.bottom - row / 2.0 - SMALL * 0.55;
         let text = remark(&rest, across);
         let left = frame.left + 6.0;
         canvas.fill_box((left - 2.0, y - 2.0), (left + width_of(&text, NOTE) + 2.0, y + SMALL + 5.0), WHITE);
-        canvas.text(&text, (left, y), Side::Left, NOTE);
+        canvas.text(&text, (left, y), Anchor::Left, NOTE);
     }
 }
 

@@ -44,7 +44,7 @@ pub const PALE: Ink = Ink(165, 165, 165, 1.0);
 
 /// How one of several lines looks.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Look {
+pub struct LineStyle {
     /// Colour.
     pub ink: Ink,
     /// Lengths of strokes and gaps in turn; empty for a line without gaps.
@@ -52,19 +52,19 @@ pub struct Look {
 }
 
 /// Lines that are compared. Neighbours differ in colour, in lightness and in dash.
-pub const LOOKS: [Look; 8] = [
-    Look { ink: BLUE, dash: &[] },
-    Look { ink: ORANGE, dash: &[8.0, 3.0] },
-    Look { ink: GREEN, dash: &[2.0, 2.0] },
-    Look { ink: PURPLE, dash: &[14.0, 3.0] },
-    Look { ink: BLACK, dash: &[8.0, 3.0, 2.0, 3.0] },
-    Look { ink: SKY, dash: &[] },
-    Look { ink: RED, dash: &[4.0, 2.0] },
-    Look { ink: BLACK, dash: &[2.0, 3.5] },
+pub const LOOKS: [LineStyle; 8] = [
+    LineStyle { ink: BLUE, dash: &[] },
+    LineStyle { ink: ORANGE, dash: &[8.0, 3.0] },
+    LineStyle { ink: GREEN, dash: &[2.0, 2.0] },
+    LineStyle { ink: PURPLE, dash: &[14.0, 3.0] },
+    LineStyle { ink: BLACK, dash: &[8.0, 3.0, 2.0, 3.0] },
+    LineStyle { ink: SKY, dash: &[] },
+    LineStyle { ink: RED, dash: &[4.0, 2.0] },
+    LineStyle { ink: BLACK, dash: &[2.0, 3.5] },
 ];
 
 /// See [`PALE`].
-pub const OTHERS: Look = Look { ink: PALE, dash: &[] };
+pub const OTHERS: LineStyle = LineStyle { ink: PALE, dash: &[] };
 
 /// Cover of the band that most runs are in, and of the band of the middle half.
 pub const COVERS: [f64; 2] = [0.18, 0.38];

@@ -5,7 +5,7 @@ use super::axis::Frame;
 use super::canvas::Canvas;
 use super::findings;
 use super::key;
-use super::number::Measure;
+use super::number::Notation;
 use super::page::Page;
 use super::panel::{self, NUMBERS, headed};
 use super::ribbon;
@@ -52,7 +52,7 @@ pub fn page<'s>(story: &'s Story) -> Page<'s> {
             let span = |(label, id): (String, String)| Span { label, summary: story.summary(&id).copied(), inks: [RED, BLUE] };
             let spans: Vec<Span> = story.kinds(DELAY).into_iter().map(span).collect();
             let across = Across {
-                measure: Measure::DAYS,
+                measure: Notation::DAYS,
                 unit: "",
                 what: "days from submission to decision",
                 why: "no decision in any run",

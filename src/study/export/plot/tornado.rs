@@ -6,7 +6,7 @@
 //! ```
 
 use super::axis::{Frame, Scale, along};
-use super::canvas::{Canvas, Side, width_of};
+use super::canvas::{Anchor, Canvas, width_of};
 use super::labels::shortened;
 use super::style::{BLACK, BLUE, NAME, NOTE, ORANGE, SMALL, TEXT, THIN, Type};
 use super::{leaf, panel};
@@ -55,7 +55,7 @@ fn bars(canvas: &mut Canvas, outcome: &Ranking<Bar>, room: Frame) {
     let high = (frame.bottom - frame.top) / shown.len() as f64;
     for (idx, (bar, name)) in shown.iter().zip(names).enumerate() {
         let y = frame.top + (idx as f64 + 0.5) * high;
-        canvas.text(&name, (frame.left - 9.0, y - TEXT * 0.55), Side::Right, NAME);
+        canvas.text(&name, (frame.left - 9.0, y - TEXT * 0.55), Anchor::Right, NAME);
         bar_at(canvas, bar, y, &x);
     }
     canvas.line(&[(x(0.0), frame.top), (x(0.0), frame.bottom)], THIN, BLACK);
@@ -70,7 +70,7 @@ fn bar_at(canvas: &mut Canvas, bar: &Bar, y: f64, x: &dyn Fn(f64) -> f64) {
         canvas.fill_box((ends.0, top), (ends.1, top + 7.0), ink);
         let (low, high) = interval.unwrap_or((*value, *value));
         canvas.line(&[(x(low), top + 3.5), (x(high), top + 3.5)], THIN, BLACK);
-        let (side, place) = if *value < 0.0 { (Side::Right, x(low) - 4.0) } else { (Side::Left, x(high) + 4.0) };
+        let (side, place) = if *value < 0.0 { (Anchor::Right, x(low) - 4.0) } else { (Anchor::Left, x(high) + 4.0) };
         canvas.text(to, (place, top - 2.5), side, Type { size: SMALL - 1.5, ..NOTE });
     }
 }

@@ -1,7 +1,7 @@
 //! A metric along numbers, or class by class: the mean, the interval of the mean, and the band that most runs lie in.
 
 use super::axis::{Frame, Reach};
-use super::canvas::{Canvas, Side, width_of};
+use super::canvas::{Anchor, Canvas, width_of};
 use super::labels::shortened;
 use super::style::{BLUE, COVERS, GREY, GRID, NAME, NOTE, RED, SMALL, THICK, THIN, WHITE};
 use folkmoot_base::stats::Summary;
@@ -12,7 +12,7 @@ const SURE: f64 = 0.35;
 
 /// What is drawn.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Course {
+pub struct Curve {
     /// Place, what is known there, and whether the dot is filled; by place.
     pub dots: Vec<(f64, Summary, bool)>,
     /// Names of classes, at 0, 1, 2 ...; `None` for numbers, which a line joins.
@@ -21,7 +21,7 @@ pub struct Course {
     pub labels: Option<Vec<(f64, String)>>,
 }
 
-impl Course {
+impl Curve {
     /// The stretch of its places.
     pub fn xs(&self, room: f64) -> Reach {
         match &self.classes {
@@ -41,7 +41,7 @@ impl Course {
 }
 
 /// How it looks.
-pub struct Look<'w> {
+pub struct CurveStyle<'w> {
     /// The unit of the metric.
     pub unit: Option<Unit>,
     /// What the places are.
@@ -55,11 +55,11 @@ pub struct Look<'w> {
 /// The name of a small panel.
 pub fn label(canvas: &mut Canvas, at: (f64, f64), text: &str, width: f64) {
     let short = shortened(&[text], width, NAME);
-    canvas.text(&short[0], at, Side::Left, NAME);
+    canvas.text(&short[0], at, Anchor::Left, NAME);
 }
 
 /// Draws it; `ends` are the stretches along and up, the latter in the unit of the metric.
-pub fn draw(canvas: &mut Canvas, frame: Frame, course: &Course, look: &Look, [along, up]: [Reach; 2]) {
+pub fn draw(canvas: &mut Canvas, frame: Frame, course: &Curve, look: &CurveStyle, [along, up]: [Reach; 2]) {
     let percent = matches!(look.unit, Some(Unit::Share | Unit::YesNo));
     let factor = if percent { 100.0 } else { 1.0 };
     // A share or a count has no room below 0, and a share none above 1.
@@ -74,16 +74,16 @@ pub fn draw(canvas: &mut Canvas, frame: Frame, course: &Course, look: &Look, [al
         if !look.numbered {
             continue;
         }
-        canvas.text(&format!("{text}{suffix}"), (frame.left - 6.0, y - SMALL * 0.55), Side::Right, NOTE);
+        canvas.text(&format!("{text}{suffix}"), (frame.left - 6.0, y - SMALL * 0.55), Anchor::Right, NOTE);
     }
     canvas.line(&[(frame.left, frame.bottom), (frame.right, frame.bottom)], THIN, GREY);
     places(canvas, frame, course, along);
     if !look.small {
-        canvas.text(look.name, ((frame.left + frame.right) / 2.0, frame.bottom + 22.0), Side::Middle, NOTE);
+        canvas.text(look.name, ((frame.left + frame.right) / 2.0, frame.bottom + 22.0), Anchor::Middle, NOTE);
     }
     if course.dots.is_empty() {
         let middle = ((frame.left + frame.right) / 2.0, (frame.top + frame.bottom) / 2.0);
-        return canvas.text("no value", middle, Side::Middle, NOTE);
+        return canvas.text("no value", middle, Anchor::Middle, NOTE);
     }
     let at =
         |place: f64, value: f64| (along.at(place, frame.left, frame.right), shown.at(factor * value, frame.bottom, frame.top));
@@ -101,7 +101,7 @@ pub fn draw(canvas: &mut Canvas, frame: Frame, course: &Course, look: &Look, [al
 }
 
 /// Labels below: of classes their names, of few places the places themselves, else round numbers.
-fn places(canvas: &mut Canvas, frame: Frame, course: &Course, along: Reach) {
+fn places(canvas: &mut Canvas, frame: Frame, course: &Curve, along: Reach) {
     let wide = frame.right - frame.left;
     let ticks: Vec<(f64, String)> = match &course.classes {
         Some(classes) => classes.iter().enumerate().map(|(at, name)| (at as f64, name.clone())).collect(),
@@ -116,13 +116,13 @@ fn places(canvas: &mut Canvas, frame: Frame, course: &Course, along: Reach) {
     for ((value, _), text) in ticks.iter().zip(&texts) {
         let x = along.at(*value, frame.left, frame.right);
         canvas.line(&[(x, frame.bottom), (x, frame.bottom + 3.0)], THIN, GREY);
-        canvas.text(text, (x, frame.bottom + 6.0), Side::Middle, NOTE);
+        canvas.text(text, (x, frame.bottom + 6.0), Anchor::Middle, NOTE);
     }
 }
 
 /// The places themselves with their numbers, where none of these hides another. Of places with labels of their own, as many as
 /// there is room for.
-fn own_places(course: &Course, along: Reach, wide: f64) -> Option<Vec<(f64, String)>> {
+fn own_places(course: &Curve, along: Reach, wide: f64) -> Option<Vec<(f64, String)>> {
     const MOST: usize = 9;
     let fits = |one: &(f64, String), next: &(f64, String)| {
         let apart = along.at(next.0, 0.0, wide) - along.at(one.0, 0.0, wide);
@@ -150,7 +150,7 @@ pub fn short(number: f64) -> String {
     text.trim_end_matches('0').trim_end_matches('.').to_owned()
 }
 
-fn ribbon(canvas: &mut Canvas, course: &Course, at: &impl Fn(f64, f64) -> (f64, f64)) {
+fn ribbon(canvas: &mut Canvas, course: &Curve, at: &impl Fn(f64, f64) -> (f64, f64)) {
     let band = |low: &dyn Fn(&Summary) -> f64, high: &dyn Fn(&Summary) -> f64| -> Vec<(f64, f64)> {
         let above = course.dots.iter().map(|(place, summary, _)| at(*place, high(summary)));
         let below = course.dots.iter().rev().map(|(place, summary, _)| at(*place, low(summary)));
@@ -164,7 +164,7 @@ fn ribbon(canvas: &mut Canvas, course: &Course, at: &impl Fn(f64, f64) -> (f64, 
     }
 }
 
-fn bars(canvas: &mut Canvas, course: &Course, at: &impl Fn(f64, f64) -> (f64, f64)) {
+fn bars(canvas: &mut Canvas, course: &Curve, at: &impl Fn(f64, f64) -> (f64, f64)) {
     for (place, summary, _) in &course.dots {
         let (x, low) = at(*place, summary.q05);
         let (_, high) = at(*place, summary.q95);

@@ -11,7 +11,7 @@
 //! ```
 
 use super::axis::{Frame, Scale, along, upward};
-use super::canvas::{Canvas, Side, described, height_of, sheet, width_of, wrapped};
+use super::canvas::{Anchor, Canvas, described, height_of, sheet, width_of, wrapped};
 use super::panel::NUMBERS;
 use super::style::{BLUE, GREY, HEAD, MARGIN, NOTE, PANEL, QUESTION, RED, SMALL, THIN, VALUE, WHITE, WIDTH};
 use crate::error::Error;
@@ -51,14 +51,14 @@ pub fn draw(picture: &Picture, dots: &[Dot]) -> Result<String, Error> {
     sheet((WIDTH, height.ceil()), &picture.title, &words, |canvas| {
         canvas.lines(&title, MARGIN - 8.0, HEAD);
         canvas.lines(&rule, under_title - 6.0, QUESTION);
-        canvas.text("Share of power", (MARGIN, head), Side::Left, PANEL);
+        canvas.text("Share of power", (MARGIN, head), Anchor::Left, PANEL);
         panel(canvas, frame, &spots);
         legend(canvas, frame);
         canvas.lines(&caption, foot, NOTE);
     })
 }
 
-fn caption(picture: &Picture, dots: &[Dot], spots: &[Spot]) -> String {
+fn caption(picture: &Picture, dots: &[Dot], spots: &[Cluster]) -> String {
     let seats = dots.len();
     let s = if seats == 1 { "" } else { "s" };
     let arms = if spots.len() <= CROWD && dots.iter().any(is_sampled) { " Upright lines are 95 % intervals." } else { "" };
@@ -70,12 +70,12 @@ fn is_sampled(dot: &Dot) -> bool {
 }
 
 /// Seats that lie on each other.
-struct Spot<'s> {
+struct Cluster<'s> {
     dot: Dot<'s>,
     names: Vec<&'s str>,
 }
 
-impl Spot<'_> {
+impl Cluster<'_> {
     /// The first names, and how many more.
     fn label(&self) -> String {
         match self.names.as_slice() {
@@ -87,23 +87,23 @@ impl Spot<'_> {
 }
 
 /// Seats by place, the most powerful first.
-fn spots<'s>(dots: &[Dot<'s>]) -> Vec<Spot<'s>> {
+fn spots<'s>(dots: &[Dot<'s>]) -> Vec<Cluster<'s>> {
     let place = |dot: &Dot| [dot.weight, dot.banzhaf.value, dot.shapley.value].map(f64::to_bits);
-    let mut spots: Vec<Spot> = Vec::new();
+    let mut spots: Vec<Cluster> = Vec::new();
     let mut sorted: Vec<&Dot> = dots.iter().collect();
     // Shares are not negative, and then bits are in the order of the numbers. The sort is stable.
     sorted.sort_by_key(|dot| std::cmp::Reverse(place(dot)));
     for dot in sorted {
         match spots.last_mut() {
             Some(spot) if place(&spot.dot) == place(dot) => spot.names.push(dot.name),
-            _ => spots.push(Spot { dot: *dot, names: vec![dot.name] }),
+            _ => spots.push(Cluster { dot: *dot, names: vec![dot.name] }),
         }
     }
     spots
 }
 
-fn panel(canvas: &mut Canvas, frame: Frame, spots: &[Spot]) {
-    let shares = |spot: &Spot| [spot.dot.weight, spot.dot.banzhaf.high, spot.dot.shapley.high];
+fn panel(canvas: &mut Canvas, frame: Frame, spots: &[Cluster]) {
+    let shares = |spot: &Cluster| [spot.dot.weight, spot.dot.banzhaf.high, spot.dot.shapley.high];
     let most = 100.0 * spots.iter().flat_map(shares).fold(0.0, f64::max);
     let scale = Scale::to(most * 1.04, 6);
     upward(canvas, frame, &scale, " %");
@@ -124,7 +124,7 @@ fn panel(canvas: &mut Canvas, frame: Frame, spots: &[Spot]) {
         canvas.dot(at(spot.dot.weight, spot.dot.banzhaf.value), size * DISC, BLUE);
     }
     let places: Vec<[(f64, f64); 2]> =
-        spots.iter().map(|Spot { dot, .. }| [at(dot.weight, dot.banzhaf.value), at(dot.weight, dot.shapley.value)]).collect();
+        spots.iter().map(|Cluster { dot, .. }| [at(dot.weight, dot.banzhaf.value), at(dot.weight, dot.shapley.value)]).collect();
     label(canvas, frame, spots, &places);
 }
 
@@ -134,7 +134,7 @@ fn ring(canvas: &mut Canvas, centre: (f64, f64), size: f64) {
 }
 
 /// Names beside the dots where there is room, those of the most powerful first.
-fn label(canvas: &mut Canvas, frame: Frame, spots: &[Spot], places: &[[(f64, f64); 2]]) {
+fn label(canvas: &mut Canvas, frame: Frame, spots: &[Cluster], places: &[[(f64, f64); 2]]) {
     let mut taken: Vec<Frame> = places.iter().flatten().map(|&place| Frame::around(place, RING + 1.0)).collect();
     for (spot, place) in spots.iter().zip(places).take(NAMED) {
         let text = spot.label();
@@ -165,7 +165,7 @@ fn label(canvas: &mut Canvas, frame: Frame, spots: &[Spot], places: &[[(f64, f64
             .min_by_key(crosses);
         let Some(at) = free else { continue };
         canvas.fill_box((at.left, at.top), (at.right, at.bottom), WHITE.faint(0.8));
-        canvas.text(&text, (at.left + 2.0, at.top + SMALL * 0.25), Side::Left, VALUE);
+        canvas.text(&text, (at.left + 2.0, at.top + SMALL * 0.25), Anchor::Left, VALUE);
         taken.push(at);
     }
 }
@@ -176,11 +176,11 @@ fn legend(canvas: &mut Canvas, frame: Frame) {
     let middle = |n: f64| row(n) + SMALL * 0.6;
     let (left, half) = (frame.left, frame.left + EDGE * 0.42);
     canvas.dot((left + 8.0, middle(0.0)), DISC, BLUE);
-    canvas.text("Banzhaf: share of all swings", (left + 22.0, row(0.0)), Side::Left, NOTE);
+    canvas.text("Banzhaf: share of all swings", (left + 22.0, row(0.0)), Anchor::Left, NOTE);
     ring(canvas, (half + 8.0, middle(0.0)), 1.0);
-    canvas.text("Shapley-Shubik: share of all orders", (half + 22.0, row(0.0)), Side::Left, NOTE);
+    canvas.text("Shapley-Shubik: share of all orders", (half + 22.0, row(0.0)), Anchor::Left, NOTE);
     canvas.line(&[(left + 1.0, middle(1.0) + 5.0), (left + 15.0, middle(1.0) - 5.0)], THIN, GREY);
-    canvas.text("power equals weight; above it, more say than votes", (left + 22.0, row(1.0)), Side::Left, NOTE);
+    canvas.text("power equals weight; above it, more say than votes", (left + 22.0, row(1.0)), Anchor::Left, NOTE);
 }
 
 #[cfg(test)]

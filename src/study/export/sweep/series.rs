@@ -4,7 +4,7 @@
 //! A scenario has reporting dates of its own, but thousands of points times a hundred dates would cost more than the runs, and few
 //! questions are about time. Who asks for it gets the metrics that the experiment reports and no others.
 
-use super::summaries::Spread;
+use super::summaries::Offsets;
 use super::{Ending, csv_cell};
 use crate::error::Error;
 use crate::folder::columns::OF_SERIES;
@@ -19,7 +19,7 @@ use std::io::{BufWriter, Write};
 /// When the rows cannot be read or the disk refuses.
 pub fn write(ending: &Ending, rows: &Rows, order: &[u32]) -> Result<(), Error> {
     let Ending { folder, plan, threads, .. } = *ending;
-    let (layout, spreads) = (rows.layout(), Spread::new(plan, order));
+    let (layout, spreads) = (rows.layout(), Offsets::new(plan, order));
     let axes: String = plan.axes.iter().map(|axis| csv_cell(&axis.path) + ",").collect();
     let one = |number: usize| -> Result<String, Error> {
         let mut by_point = Vec::new();

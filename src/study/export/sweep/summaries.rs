@@ -2,7 +2,7 @@
 
 use crate::error::Error;
 use crate::folder::pooled::{self, Decisiveness};
-use crate::folder::{Answer, Folder, LEVEL, RUNS, Rows, known, summary, table};
+use crate::folder::{Folder, LEVEL, RUNS, Rows, Statistics, known, summary, table};
 use crate::plan::{Plan, Role};
 use crate::tables::{Settings, Values};
 use folkmoot_base::stats::{Kind, Sight, Summary, of_means, sights};
@@ -17,7 +17,7 @@ const AT_ONCE: usize = 8;
 /// What a finished sweep says.
 pub struct SweepSummary {
     /// Of each point, one answer per column of the plan.
-    pub points: Vec<Vec<Answer>>,
+    pub points: Vec<Vec<Statistics>>,
     /// The points by settings of the levers.
     pub settings: Settings,
     /// Of each reported metric, one per setting.
@@ -35,14 +35,14 @@ pub fn tell(plan: &Plan, rows: &Rows, order: &[u32], threads: &ThreadPool) -> Re
     let mut pools: Vec<Decisiveness> =
         plan.points.iter().map(|point| Decisiveness::new(&point.scenario, columns(&point.places))).collect();
     pooled::look(rows, &mut pools, |row| order[row] as usize)?;
-    let spread = Spread::new(plan, order);
+    let spread = Offsets::new(plan, order);
     let settings = settings(plan);
     let mut reported = BTreeMap::new();
-    let mut points: Vec<Vec<Answer>> = plan.points.iter().map(|_| Vec::with_capacity(plan.columns.len())).collect();
+    let mut points: Vec<Vec<Statistics>> = plan.points.iter().map(|_| Vec::with_capacity(plan.columns.len())).collect();
     let at_once = AT_ONCE * threads.current_num_threads();
     for first in (0..plan.columns.len()).step_by(at_once) {
         let group = first..plan.columns.len().min(first + at_once);
-        let one = |by_point: &mut Vec<f64>, column: usize| -> Result<(Vec<Answer>, Option<Vec<Sight>>), Error> {
+        let one = |by_point: &mut Vec<f64>, column: usize| -> Result<(Vec<Statistics>, Option<Vec<Sight>>), Error> {
             spread.column(rows, column, by_point)?;
             let mut answers = spread.answers(by_point, plan.columns[column].unit.kind());
             pools.iter().zip(&mut answers).for_each(|(pooled, answer)| pooled.correct(column, answer));
@@ -66,19 +66,19 @@ pub fn tell(plan: &Plan, rows: &Rows, order: &[u32], threads: &ThreadPool) -> Re
 /// # Errors
 /// When a table is not there or is none of the plan.
 pub fn read_back(folder: &Folder, plan: &Plan) -> Result<SweepSummary, Error> {
-    let mut points: Vec<Vec<Answer>> = plan.points.iter().map(|_| Vec::with_capacity(plan.columns.len())).collect();
+    let mut points: Vec<Vec<Statistics>> = plan.points.iter().map(|_| Vec::with_capacity(plan.columns.len())).collect();
     let numbers: BTreeMap<&str, usize> = plan.points.iter().enumerate().map(|(at, point)| (point.id.as_str(), at)).collect();
     summary::each_answer(folder, 1 + plan.axes.len(), |point, answer| {
         if let Some(at) = numbers.get(point) {
             points[*at].push(answer);
         }
     })?;
-    points.iter_mut().for_each(|answers| answers.resize(plan.columns.len(), Answer::default()));
+    points.iter_mut().for_each(|answers| answers.resize(plan.columns.len(), Statistics::default()));
     let (order, columns) = reported(folder, plan, &numbers)?;
-    let spread = Spread::new(plan, &order);
+    let spread = Offsets::new(plan, &order);
     let settings = settings(plan);
     let sights = |(&column, values): (&usize, &Vec<f64>)| {
-        let answers: Vec<Answer> = points.iter().map(|answers| answers[column]).collect();
+        let answers: Vec<Statistics> = points.iter().map(|answers| answers[column]).collect();
         let mut by_point = vec![f64::NAN; values.len()];
         spread.put(0, values, &mut spread.starts.clone(), &mut by_point);
         spread.sights(&settings, column, &answers, &by_point)
@@ -112,22 +112,22 @@ fn settings(plan: &Plan) -> Settings {
 }
 
 /// Where the values of each point are once they lie side by side.
-pub struct Spread<'p> {
+pub struct Offsets<'p> {
     plan: &'p Plan,
     order: &'p [u32],
     /// First place of each point, and the end.
     starts: Vec<usize>,
 }
 
-impl<'p> Spread<'p> {
+impl<'p> Offsets<'p> {
     /// For rows of which `order` holds the point of each.
-    pub fn new(plan: &'p Plan, order: &'p [u32]) -> Spread<'p> {
+    pub fn new(plan: &'p Plan, order: &'p [u32]) -> Offsets<'p> {
         let mut starts = vec![0; plan.points.len() + 1];
         order.iter().for_each(|point| starts[*point as usize + 1] += 1);
         for point in 1..starts.len() {
             starts[point] += starts[point - 1];
         }
-        Spread { plan, order, starts }
+        Offsets { plan, order, starts }
     }
 
     /// Puts a column of the rows into `by_point`, point by point.
@@ -152,18 +152,18 @@ impl<'p> Spread<'p> {
     }
 
     /// What each point says.
-    fn answers(&self, by_point: &[f64], kind: Kind) -> Vec<Answer> {
+    fn answers(&self, by_point: &[f64], kind: Kind) -> Vec<Statistics> {
         let mut values = Vec::new();
         let answer = |point: usize| {
             values.clear();
             values.extend(known(self.of(point, by_point)));
-            Answer::of(&mut values, kind)
+            Statistics::of(&mut values, kind)
         };
         (0..self.plan.points.len()).map(answer).collect()
     }
 
     /// What each setting of the levers says.
-    fn sights(&self, settings: &Settings, column: usize, answers: &[Answer], by_point: &[f64]) -> Vec<Sight> {
+    fn sights(&self, settings: &Settings, column: usize, answers: &[Statistics], by_point: &[f64]) -> Vec<Sight> {
         let (metric, values) = (&self.plan.columns[column], PointColumn { spread: self, by_point });
         let kind = metric.unit.kind();
         let summary = |setting: usize| {
@@ -182,7 +182,7 @@ impl<'p> Spread<'p> {
 
 /// A column that lies point by point.
 struct PointColumn<'s> {
-    spread: &'s Spread<'s>,
+    spread: &'s Offsets<'s>,
     by_point: &'s [f64],
 }
 

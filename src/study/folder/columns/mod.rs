@@ -9,7 +9,7 @@ use super::raw::RAW;
 use super::rows::RUNS;
 use super::series::SERIES;
 use super::{CONTRASTS, POINTS, SEED, SETTINGS, SUMMARY, WITHOUT, table};
-use crate::plan::{Head, Plan, Role};
+use crate::plan::{AxisHead, Plan, Role};
 use fixed::{Definition, OF_RAW, OF_TIMING};
 use folkmoot_base::text::guarded;
 use folkmoot_model::metrics::{Better, Column, Columns, Unit};
@@ -155,8 +155,8 @@ fn point(file: &str) -> Row {
 }
 
 /// The axes of a table, each with what its values are.
-fn axes(plan: &Plan, file: &str, wanted: impl Fn(&Head) -> bool) -> Vec<Row> {
-    let row = |(place, axis): (usize, &Head)| {
+fn axes(plan: &Plan, file: &str, wanted: impl Fn(&AxisHead) -> bool) -> Vec<Row> {
+    let row = |(place, axis): (usize, &AxisHead)| {
         let mut values: Vec<&str> = Vec::new();
         for point in &plan.points {
             let value = point.values[place].as_str();

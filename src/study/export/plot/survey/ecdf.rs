@@ -2,11 +2,11 @@
 
 use super::{Page, better, heading, measure, short_unit};
 use crate::export::plot::axis::{Frame, Reach, Scale};
-use crate::export::plot::canvas::{Canvas, Side, width_of};
+use crate::export::plot::canvas::{Anchor, Canvas, width_of};
 use crate::export::plot::labels::shortened;
 use crate::export::plot::number::with_places;
 use crate::export::plot::panel;
-use crate::export::plot::style::{GRID, LOOKS, Look, NOTE, SMALL, THICK, THIN, WORD};
+use crate::export::plot::style::{GRID, LOOKS, LineStyle, NOTE, SMALL, THICK, THIN, WORD};
 use crate::export::survey::{Response, Survey};
 use crate::tables::Over;
 use folkmoot_base::stats::quantile;
@@ -62,14 +62,14 @@ fn one(canvas: &mut Canvas, room: Frame, survey: &Survey, seen: &Response) {
     for (value, text) in shares.ticks() {
         let y = shares.at(value, frame.bottom, frame.top);
         canvas.line(&[(frame.left, y), (frame.right, y)], THIN, GRID);
-        canvas.text(&format!("{text} %"), (frame.left - 6.0, y - SMALL * 0.55), Side::Right, NOTE);
+        canvas.text(&format!("{text} %"), (frame.left - 6.0, y - SMALL * 0.55), Anchor::Right, NOTE);
     }
     for (value, text) in reach.ticks(8) {
         let x = reach.at(value, frame.left, frame.right);
         canvas.line(&[(x, frame.top), (x, frame.bottom)], THIN, GRID);
-        canvas.text(&format!("{text}{}", short_unit(seen.measure.unit)), (x, frame.bottom + 6.0), Side::Middle, NOTE);
+        canvas.text(&format!("{text}{}", short_unit(seen.measure.unit)), (x, frame.bottom + 6.0), Anchor::Middle, NOTE);
     }
-    canvas.text(&heading(seen), ((frame.left + frame.right) / 2.0, frame.bottom + 22.0), Side::Middle, NOTE);
+    canvas.text(&heading(seen), ((frame.left + frame.right) / 2.0, frame.bottom + 22.0), Anchor::Middle, NOTE);
     let mut ends = Vec::new();
     for ((runs, look), name) in seen.runs.iter().zip(LOOKS).zip(&names) {
         let mut sorted: Vec<f64> = runs.iter().map(|value| factor * value).collect();
@@ -87,12 +87,12 @@ fn one(canvas: &mut Canvas, room: Frame, survey: &Survey, seen: &Response) {
 }
 
 /// Names beside the panel, in the order in which the lines cross the middle from left to right.
-fn listed(canvas: &mut Canvas, frame: Frame, wide: f64, ends: &[(f64, &str, Look)]) {
+fn listed(canvas: &mut Canvas, frame: Frame, wide: f64, ends: &[(f64, &str, LineStyle)]) {
     let names: Vec<&str> = ends.iter().map(|(_, name, _)| *name).collect();
     for (idx, ((_, _, look), name)) in ends.iter().zip(shortened(&names, wide, WORD)).enumerate() {
         let y = frame.top + (idx as f64 + 0.5) * APART;
         canvas.dashed(&[(frame.right + 10.0, y), (frame.right + 32.0, y)], THICK, *look);
-        canvas.text(&name, (frame.right + STROKE, y - SMALL * 0.55), Side::Left, WORD);
+        canvas.text(&name, (frame.right + STROKE, y - SMALL * 0.55), Anchor::Left, WORD);
     }
 }
 

@@ -2,7 +2,7 @@
 
 use super::{Page, measure, short_unit};
 use crate::export::plot::axis::{Frame, Reach};
-use crate::export::plot::canvas::{Canvas, Side, width_of};
+use crate::export::plot::canvas::{Anchor, Canvas, width_of};
 use crate::export::plot::style::{BLUE, GREY, GRID, Ink, NAME, NOTE, PALE, SMALL, THICK, THIN, WHITE, WORD};
 use crate::export::plot::{panel, spans};
 use crate::export::survey::{Front, Survey};
@@ -45,21 +45,21 @@ pub fn page(survey: &Survey) -> Option<Page<'_>> {
     }))
 }
 
-struct Dot {
+struct Marker {
     setting: usize,
     place: Standing,
     of: [Summary; 2],
 }
 
-fn dots(survey: &Survey, front: &Front) -> Vec<Dot> {
+fn dots(survey: &Survey, front: &Front) -> Vec<Marker> {
     let of = |setting: usize| {
         let [x, y] = front.metrics.map(|metric| survey.metrics[metric].sights[setting].summary);
-        Some(Dot { setting, place: front.places[setting], of: [x?, y?] })
+        Some(Marker { setting, place: front.places[setting], of: [x?, y?] })
     };
     (0..survey.settings.len()).filter_map(of).collect()
 }
 
-fn plane(canvas: &mut Canvas, frame: Frame, survey: &Survey, (front, dots): (&Front, &[Dot])) {
+fn plane(canvas: &mut Canvas, frame: Frame, survey: &Survey, (front, dots): (&Front, &[Marker])) {
     let factors = front.metrics.map(|metric| measure(survey.metrics[metric].measure.unit).0.factor);
     let reach = |which: usize| wide_enough(dots.iter().map(|dot| dot.of[which]).collect(), factors[which]);
     let [along, up] = [reach(0), reach(1)];
@@ -77,7 +77,7 @@ fn plane(canvas: &mut Canvas, frame: Frame, survey: &Survey, (front, dots): (&Fr
         }
     }
     let named = dots.iter().filter(|dot| dot.place != Standing::Dominated);
-    let named: Vec<(&Dot, (f64, f64))> = named.map(|dot| (dot, at(dot.of[0].mean, dot.of[1].mean))).collect();
+    let named: Vec<(&Marker, (f64, f64))> = named.map(|dot| (dot, at(dot.of[0].mean, dot.of[1].mean))).collect();
     let beaten = dots.iter().filter(|dot| dot.place == Standing::Dominated).map(|dot| at(dot.of[0].mean, dot.of[1].mean));
     let taken = beaten.map(|at| Frame::around(at, 5.0)).chain([corner_of(frame, front.more)]).collect();
     names(canvas, (frame, taken), survey, &named);
@@ -105,12 +105,12 @@ fn ground(canvas: &mut Canvas, frame: Frame, survey: &Survey, (front, [along, up
     for (value, text) in up.ticks(6) {
         let y = up.at(value, frame.bottom, frame.top);
         canvas.line(&[(frame.left, y), (frame.right, y)], THIN, GRID);
-        canvas.text(&format!("{text}{}", units[1]), (frame.left - 7.0, y - SMALL * 0.55), Side::Right, NOTE);
+        canvas.text(&format!("{text}{}", units[1]), (frame.left - 7.0, y - SMALL * 0.55), Anchor::Right, NOTE);
     }
     for (value, text) in along.ticks(8) {
         let x = along.at(value, frame.left, frame.right);
         canvas.line(&[(x, frame.top), (x, frame.bottom)], THIN, GRID);
-        canvas.text(&format!("{text}{}", units[0]), (x, frame.bottom + 6.0), Side::Middle, NOTE);
+        canvas.text(&format!("{text}{}", units[0]), (x, frame.bottom + 6.0), Anchor::Middle, NOTE);
     }
     let name = |which: usize| {
         let seen = &survey.metrics[front.metrics[which]];
@@ -118,12 +118,12 @@ fn ground(canvas: &mut Canvas, frame: Frame, survey: &Survey, (front, [along, up
         let unit = if suffix.is_empty() || suffix == "%" { String::new() } else { format!(", {suffix}") };
         format!("{}{unit} ({} is better)", seen.measure.shown(), if front.more[which] { "more" } else { "less" })
     };
-    canvas.text(&name(1), (frame.left, frame.top - 20.0), Side::Left, NAME);
-    canvas.text(&name(0), ((frame.left + frame.right) / 2.0, frame.bottom + 23.0), Side::Middle, NAME);
+    canvas.text(&name(1), (frame.left, frame.top - 20.0), Anchor::Left, NAME);
+    canvas.text(&name(0), ((frame.left + frame.right) / 2.0, frame.bottom + 23.0), Anchor::Middle, NAME);
 }
 
 /// The intervals of both means; one that is wider than the frame tells nothing and is left out.
-fn cross(canvas: &mut Canvas, frame: Frame, (dot, ink): (&Dot, Ink), at: &impl Fn(f64, f64) -> (f64, f64)) {
+fn cross(canvas: &mut Canvas, frame: Frame, (dot, ink): (&Marker, Ink), at: &impl Fn(f64, f64) -> (f64, f64)) {
     let [x, y] = dot.of;
     let ((left, right), (low, high)) = (spans::ends(&x), spans::ends(&y));
     let faint = ink.faint(0.55);
@@ -138,7 +138,7 @@ fn cross(canvas: &mut Canvas, frame: Frame, (dot, ink): (&Dot, Ink), at: &impl F
 }
 
 /// Names beside the dots, where they hide no dot and no other name.
-fn names(canvas: &mut Canvas, (frame, mut taken): (Frame, Vec<Frame>), survey: &Survey, dots: &[(&Dot, (f64, f64))]) {
+fn names(canvas: &mut Canvas, (frame, mut taken): (Frame, Vec<Frame>), survey: &Survey, dots: &[(&Marker, (f64, f64))]) {
     taken.extend(dots.iter().map(|(_, at)| Frame::around(*at, 6.0)));
     let near = |a: (f64, f64), b: (f64, f64)| (a.0 - b.0).abs() < 4.0 && (a.1 - b.1).abs() < 4.0;
     for (idx, (dot, (x, y))) in dots.iter().enumerate().take(NAMED) {
@@ -151,23 +151,23 @@ fn names(canvas: &mut Canvas, (frame, mut taken): (Frame, Vec<Frame>), survey: &
         let text = survey.label(dot.setting) + &more;
         let wide = width_of(&text, WORD);
         let places = [
-            (x + 8.0, y - SMALL * 0.6, Side::Left),
-            (x - 8.0, y - SMALL * 0.6, Side::Right),
-            (x + 4.0, y - SMALL * 1.7, Side::Left),
-            (x + 4.0, y + SMALL * 0.5, Side::Left),
-            (x - 4.0, y - SMALL * 1.7, Side::Right),
-            (x - 4.0, y + SMALL * 0.5, Side::Right),
-            (x + 4.0, y - SMALL * 2.6, Side::Left),
-            (x + 4.0, y + SMALL * 1.4, Side::Left),
-            (x - 4.0, y - SMALL * 2.6, Side::Right),
-            (x - 4.0, y + SMALL * 1.4, Side::Right),
+            (x + 8.0, y - SMALL * 0.6, Anchor::Left),
+            (x - 8.0, y - SMALL * 0.6, Anchor::Right),
+            (x + 4.0, y - SMALL * 1.7, Anchor::Left),
+            (x + 4.0, y + SMALL * 0.5, Anchor::Left),
+            (x - 4.0, y - SMALL * 1.7, Anchor::Right),
+            (x - 4.0, y + SMALL * 0.5, Anchor::Right),
+            (x + 4.0, y - SMALL * 2.6, Anchor::Left),
+            (x + 4.0, y + SMALL * 1.4, Anchor::Left),
+            (x - 4.0, y - SMALL * 2.6, Anchor::Right),
+            (x - 4.0, y + SMALL * 1.4, Anchor::Right),
         ];
-        let room = |(left, top, side): &(f64, f64, Side)| {
-            let left = if *side == Side::Right { left - wide } else { *left };
+        let room = |(left, top, side): &(f64, f64, Anchor)| {
+            let left = if *side == Anchor::Right { left - wide } else { *left };
             Frame { left, top: *top, right: left + wide, bottom: top + SMALL * 1.2 }
         };
         let mine = |other: &Frame| near(((other.left + other.right) / 2.0, (other.top + other.bottom) / 2.0), (*x, *y));
-        let free = |place: &&(f64, f64, Side)| {
+        let free = |place: &&(f64, f64, Anchor)| {
             let room = room(place);
             let inside =
                 room.left >= frame.left && room.right <= frame.right && room.top >= frame.top && room.bottom <= frame.bottom;
@@ -199,7 +199,7 @@ fn arrow(canvas: &mut Canvas, frame: Frame, more: [bool; 2]) {
     let (dx, dy) = (if more[0] { -1.0 } else { 1.0 }, if more[1] { 1.0 } else { -1.0 });
     canvas.line(&[(corner.0 + 18.0 * dx, corner.1 + 18.0 * dy), corner], THICK, GREY);
     canvas.line(&[(corner.0 + 8.0 * dx, corner.1), corner, (corner.0, corner.1 + 8.0 * dy)], THICK, GREY);
-    let side = if more[0] { Side::Right } else { Side::Left };
+    let side = if more[0] { Anchor::Right } else { Anchor::Left };
     let y = corner.1 + 18.0 * dy + if more[1] { 2.0 } else { -SMALL * 1.3 };
     canvas.text("better", (corner.0 + 10.0 * dx, y), side, NOTE);
 }

@@ -5,9 +5,9 @@
 
 use super::{Page, better, finding, heading, measure};
 use crate::export::plot::axis::Frame;
-use crate::export::plot::canvas::{Canvas, Side, width_of};
+use crate::export::plot::canvas::{Anchor, Canvas, width_of};
 use crate::export::plot::labels::shortened;
-use crate::export::plot::number::{Measure, with_places};
+use crate::export::plot::number::{Notation, with_places};
 use crate::export::plot::panel;
 use crate::export::plot::style::{BLUE, GREY, NOTE, RED, SMALL, STRONG, THICK, Type, WHITE, WORD};
 use crate::export::survey::{Response, Survey};
@@ -88,17 +88,17 @@ fn map(canvas: &mut Canvas, room: Frame, survey: &Survey, (seen, down, along): (
     }
     for (row, word) in shortened(down, 110.0, NOTE).iter().enumerate() {
         let middle = frame.top + (row as f64 + 0.5) * tall - SMALL * 0.6;
-        canvas.text(word, (frame.left - 6.0, middle), Side::Right, NOTE);
+        canvas.text(word, (frame.left - 6.0, middle), Anchor::Right, NOTE);
     }
     for (column, word) in shortened(along, wide - 4.0, NOTE).iter().enumerate() {
-        canvas.text(word, (frame.left + (column as f64 + 0.5) * wide, frame.bottom + 4.0), Side::Middle, NOTE);
+        canvas.text(word, (frame.left + (column as f64 + 0.5) * wide, frame.bottom + 4.0), Anchor::Middle, NOTE);
     }
     let names = [0, 1].map(|lever| survey.levers[lever].name.as_str());
     let [down, along] = names.map(|name| width_of(name, WORD));
     // In one line where there is room.
     let below = if down + along + 90.0 > room.right - room.left { 34.0 } else { 20.0 };
-    canvas.text(&format!("down: {}", names[0]), (room.left, frame.bottom + 20.0), Side::Left, WORD);
-    canvas.text(&format!("along: {}", names[1]), (room.right, frame.bottom + below), Side::Right, WORD);
+    canvas.text(&format!("down: {}", names[0]), (room.left, frame.bottom + 20.0), Anchor::Left, WORD);
+    canvas.text(&format!("along: {}", names[1]), (room.right, frame.bottom + below), Anchor::Right, WORD);
 }
 
 /// The lowest mean, and how far from it the darkest cell is: as far as the highest; where they lie closer than a typical interval is
@@ -114,7 +114,7 @@ fn stretch(summaries: &[Summary]) -> (f64, f64) {
     (low, (high - low).max(typical))
 }
 
-fn cell(canvas: &mut Canvas, frame: Frame, (sight, framed): (&Sight, bool), measure: Measure, shade: impl Fn(f64) -> f64) {
+fn cell(canvas: &mut Canvas, frame: Frame, (sight, framed): (&Sight, bool), measure: Notation, shade: impl Fn(f64) -> f64) {
     let (corner, opposite) = ((frame.left, frame.top), (frame.right, frame.bottom));
     let Some(summary) = sight.summary else {
         canvas.fill_box(corner, opposite, GREY.faint(0.08));
@@ -131,10 +131,10 @@ fn cell(canvas: &mut Canvas, frame: Frame, (sight, framed): (&Sight, bool), meas
     let top = (frame.top + frame.bottom) / 2.0 - lines;
     let value = number(summary.mean);
     if fits(&value, STRONG) {
-        canvas.text(&value, (middle, top), Side::Middle, STRONG);
+        canvas.text(&value, (middle, top), Anchor::Middle, STRONG);
     }
     if let Some(interval) = interval {
-        canvas.text(&interval, (middle, top + 16.0), Side::Middle, WORD);
+        canvas.text(&interval, (middle, top + 16.0), Anchor::Middle, WORD);
     }
     if framed {
         canvas.outline((frame.left + 1.0, frame.top + 1.0), (frame.right - 1.0, frame.bottom - 1.0), THICK, RED);

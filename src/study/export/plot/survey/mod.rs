@@ -18,7 +18,7 @@ mod trends;
 use super::axis::Frame;
 use super::canvas::Canvas;
 use super::key::{Sign, What};
-use super::number::Measure;
+use super::number::Notation;
 use super::page::{self, Page};
 use crate::error::Error;
 use crate::export::survey::{Response, Survey};
@@ -109,13 +109,13 @@ fn better(seen: &Response) -> &'static str {
 }
 
 /// How a value is written, and what stands at the numbers of an axis.
-fn measure(unit: Option<Unit>) -> (Measure, &'static str) {
+fn measure(unit: Option<Unit>) -> (Notation, &'static str) {
     match unit {
-        Some(Unit::Share | Unit::YesNo) => (Measure::PERCENT, " %"),
-        Some(Unit::Days) => (Measure::DAYS, " days"),
-        Some(Unit::Hours) => (Measure { suffix: " hours", ..Measure::DAYS }, " hours"),
-        Some(Unit::Money) => (Measure { places: 0, ..Measure::COUNT }, ""),
-        Some(Unit::Count | Unit::PerMonth | Unit::MeritPerMonth | Unit::Score | Unit::Distance) | None => (Measure::COUNT, ""),
+        Some(Unit::Share | Unit::YesNo) => (Notation::PERCENT, " %"),
+        Some(Unit::Days) => (Notation::DAYS, " days"),
+        Some(Unit::Hours) => (Notation { suffix: " hours", ..Notation::DAYS }, " hours"),
+        Some(Unit::Money) => (Notation { places: 0, ..Notation::COUNT }, ""),
+        Some(Unit::Count | Unit::PerMonth | Unit::MeritPerMonth | Unit::Score | Unit::Distance) | None => (Notation::COUNT, ""),
     }
 }
 

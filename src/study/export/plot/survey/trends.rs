@@ -4,7 +4,7 @@ use super::{Page, better, finding, heading, signs};
 use crate::export::plot::axis::{Frame, Reach};
 use crate::export::plot::canvas::Canvas;
 use crate::export::plot::key::What;
-use crate::export::plot::trend::{self, Course, Look};
+use crate::export::plot::trend::{self, Curve, CurveStyle};
 use crate::export::plot::{multiples, panel};
 use crate::export::survey::{Lever, Response, SAMPLED, Survey, Trend, distinct};
 use folkmoot_base::stats::Summary;
@@ -34,7 +34,7 @@ pub fn ribbon(survey: &Survey) -> Option<Page<'_>> {
         for (seen, row) in metrics.iter().zip(rows) {
             let room = panel::headed(canvas, *row, &heading(seen), better(seen));
             let course = along(seen, (lever, numbers), |_| true);
-            let look = Look { unit: seen.measure.unit, name: &named(lever), small: false, numbered: true };
+            let look = CurveStyle { unit: seen.measure.unit, name: &named(lever), small: false, numbered: true };
             let ends = [course.xs(0.03), course.ends()];
             trend::draw(canvas, Frame { left: room.left + panel::NUMBERS, ..room }, &course, &look, ends);
         }
@@ -51,7 +51,7 @@ fn behind(suffix: &str) -> String {
 }
 
 /// A metric along the numbers of a lever, at the settings that are wanted.
-fn along(seen: &Response, (lever, numbers): (&Lever, &[f64]), wanted: impl Fn(usize) -> bool) -> Course {
+fn along(seen: &Response, (lever, numbers): (&Lever, &[f64]), wanted: impl Fn(usize) -> bool) -> Curve {
     let directed = seen.measure.better.more().is_some();
     let dot = |setting: usize| {
         let sight = seen.sights[setting];
@@ -60,20 +60,20 @@ fn along(seen: &Response, (lever, numbers): (&Lever, &[f64]), wanted: impl Fn(us
     let mut dots: Vec<(f64, Summary, bool)> = (0..numbers.len()).filter(|&setting| wanted(setting)).filter_map(dot).collect();
     dots.sort_by(|a, b| a.0.total_cmp(&b.0));
     let labels = || distinct(numbers).into_iter().map(|number| (lever.place(number), trend::short(number))).collect();
-    Course { dots, classes: None, labels: lever.by_ratio.then(labels) }
+    Curve { dots, classes: None, labels: lever.by_ratio.then(labels) }
 }
 
 /// A small panel.
-struct Part {
+struct Facet {
     label: String,
     name: String,
-    course: Course,
+    course: Curve,
 }
 
 /// Small panels: one for each value of a second lever, or for each axis of a sampled design; `None` where neither fits.
 pub fn small_panels(survey: &Survey) -> Option<Page<'_>> {
     let metrics = survey.drawn();
-    let rows: Vec<Vec<Part>> = metrics.iter().filter_map(|seen| parts(survey, seen)).collect();
+    let rows: Vec<Vec<Facet>> = metrics.iter().filter_map(|seen| parts(survey, seen)).collect();
     if rows.is_empty() || rows.len() != metrics.len() {
         return None;
     }
@@ -87,7 +87,7 @@ pub fn small_panels(survey: &Survey) -> Option<Page<'_>> {
     } else {
         format!("{} Filled dots cannot be told from the best of all panels, hollow ones can.", survey.means())
     };
-    let tall = |parts: &Vec<Part>| panel::HEAD + parts.len().div_ceil(beside(parts.len())) as f64 * (ABOVE + SMALL + BELOW);
+    let tall = |parts: &Vec<Facet>| panel::HEAD + parts.len().div_ceil(beside(parts.len())) as f64 * (ABOVE + SMALL + BELOW);
     let heights = rows.iter().map(tall).collect();
     let axes = if sampled { String::new() } else { axes(survey, &rows[0]) };
     let signs = if sampled { Vec::new() } else { signs(survey, SIGNS) };
@@ -101,13 +101,13 @@ pub fn small_panels(survey: &Survey) -> Option<Page<'_>> {
 }
 
 /// What panels stand for, and what they go along.
-fn axes(survey: &Survey, parts: &[Part]) -> String {
+fn axes(survey: &Survey, parts: &[Facet]) -> String {
     let along = parts.first().map_or("", |part| part.name.as_str());
     let panels = survey.levers.iter().find(|lever| !along.starts_with(&lever.name)).map_or("", |lever| lever.name.as_str());
     format!("; panels: {panels}; along: {along}")
 }
 
-fn parts(survey: &Survey, seen: &Response) -> Option<Vec<Part>> {
+fn parts(survey: &Survey, seen: &Response) -> Option<Vec<Facet>> {
     if !seen.trends.is_empty() {
         let mut trends: Vec<&Trend> = seen.trends.iter().collect();
         trends.sort_by(|a, b| explained(&b.bins).total_cmp(&explained(&a.bins)));
@@ -115,10 +115,10 @@ fn parts(survey: &Survey, seen: &Response) -> Option<Vec<Part>> {
             share if share < 0.5 => "nothing".to_owned(),
             share => format!("{share:.0} %"),
         };
-        let part = |trend: &&Trend| Part {
+        let part = |trend: &&Trend| Facet {
             label: format!("{}{}: {}", trend.axis, behind(trend.suffix), share(trend)),
             name: format!("{}{}", trend.axis, behind(trend.suffix)),
-            course: Course {
+            course: Curve {
                 dots: trend.bins.iter().map(|(at, summary)| (*at, *summary, true)).collect(),
                 classes: trend.classes.clone(),
                 labels: None,
@@ -141,7 +141,7 @@ fn parts(survey: &Survey, seen: &Response) -> Option<Vec<Part>> {
     if values.len() > MOST_PANELS {
         return None;
     }
-    let part = |value: &&str| Part {
+    let part = |value: &&str| Facet {
         label: (*value).to_owned(),
         name: named(x),
         course: along(seen, (x, numbers), |setting| survey.settings[setting][panels] == *value),
@@ -165,7 +165,7 @@ fn explained(bins: &[(f64, Summary)]) -> f64 {
 }
 
 /// The title of a sampled design.
-fn strongest(seen: &Response, parts: &[Part]) -> String {
+fn strongest(seen: &Response, parts: &[Facet]) -> String {
     let name = seen.measure.shown();
     match parts.first().map(|part| part.label.rsplit_once(": ")) {
         Some(Some((axis, share))) if share != "nothing" => {
@@ -180,7 +180,7 @@ fn beside(n: usize) -> usize {
     multiples::columns(n, 3).max(2)
 }
 
-fn small(canvas: &mut Canvas, room: Frame, seen: &Response, parts: &[Part]) {
+fn small(canvas: &mut Canvas, room: Frame, seen: &Response, parts: &[Facet]) {
     let ends: Vec<f64> = parts
         .iter()
         .flat_map(|part| {
@@ -196,7 +196,7 @@ fn small(canvas: &mut Canvas, room: Frame, seen: &Response, parts: &[Part]) {
         let top = room.top + (idx / columns) as f64 * (ABOVE + SMALL + BELOW) + ABOVE;
         let frame = Frame { left, top, right: left + wide, bottom: top + SMALL };
         trend::label(canvas, (left, top - ABOVE + 2.0), &part.label, wide);
-        let look = Look { unit: seen.measure.unit, name: &part.name, small: true, numbered: idx % columns == 0 };
+        let look = CurveStyle { unit: seen.measure.unit, name: &part.name, small: true, numbered: idx % columns == 0 };
         trend::draw(canvas, frame, &part.course, &look, [part.course.xs(0.04), up]);
     }
 }
