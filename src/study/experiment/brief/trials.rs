@@ -3,7 +3,7 @@
 use crate::error::Error;
 use crate::runs::{Pool, Run, Status, Worker};
 use folkmoot_base::stats::{Paired, mean, paired, quantile};
-use folkmoot_model::metrics::Columns;
+use folkmoot_model::metrics::{Columns, snake_case};
 use folkmoot_model::scenario::Scenario;
 use std::ops::Range;
 use std::sync::atomic::AtomicBool;
@@ -167,7 +167,8 @@ fn live(scenario: &Scenario, replicates: Range<u64>, stop: &AtomicBool) -> Optio
     let columns = Columns::of(scenario);
     let place = |id: &str| columns.all().position(|column| column.id == id);
     let (rows, paid_in) = (Row::ALL.map(|row| place(row.metric())), place("money_paid_in"));
-    let turned: Vec<_> = scenario.groups.iter().map(|group| place(&format!("decisive_share_{}", group.name))).collect();
+    let turned: Vec<_> =
+        scenario.groups.iter().map(|group| place(&format!("decisive_share_{}", snake_case(&group.name)))).collect();
     let horizon = scenario.clock.days(scenario.horizon);
     let mut worker = Worker::new(scenario, stop).without_series();
     let trial = |replicate: u64| {
@@ -182,4 +183,18 @@ fn live(scenario: &Scenario, replicates: Range<u64>, stop: &AtomicBool) -> Optio
         Some(Trial { rows, paid_in: value(paid_in).unwrap_or(0.0), turned })
     };
     replicates.map(trial).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn what_a_group_turned_is_found_however_its_name_is_written() {
+        let text = include_str!("../../../../scenarios/partnership.toml").replace("lead_funder", "Lead-Funder");
+        let scenario = Scenario::parse("names", &text).expect("a shipped scenario with another name in it");
+        let group = scenario.groups.iter().position(|group| group.name == "Lead-Funder").expect("it is there");
+        let trials = live(&scenario, 0..1, &AtomicBool::new(false)).expect("nobody stops it");
+        assert!(trials[0].turned[group].is_some());
+    }
 }
