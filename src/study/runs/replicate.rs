@@ -160,7 +160,7 @@ impl<'s> Worker<'s> {
         Worker { dated, ..self }
     }
 
-    /// The same with at most so much time for each run.
+    /// The same with at most so much time for each run. The clock is read after every tick: one that has begun is not cut short.
     #[must_use]
     pub fn with_limit(self, limit: Option<Duration>) -> Worker<'s> {
         Worker { limit, ..self }

@@ -37,6 +37,10 @@ const SERIES: u64 = 140;
 
 /// Tries a few runs at points spread over the plan.
 pub fn probe(plan: &Plan, threads: usize) -> Probe {
+    probe_within(ENOUGH, plan, threads)
+}
+
+fn probe_within(enough: Duration, plan: &Plan, threads: usize) -> Probe {
     let stop = AtomicBool::new(false);
     let layout = sweep::layout(plan);
     let n = plan.points.len();
@@ -44,14 +48,17 @@ pub fn probe(plan: &Plan, threads: usize) -> Probe {
     let (mut bytes, mut tried, mut cut) = (0, 0, false);
     let clock = Stopwatch::start();
     for number in (0..shown).map(|idx| idx * n / shown) {
-        if cut || clock.elapsed() > ENOUGH {
-            break;
-        }
-        let mut worker = worker(plan, number, &stop).with_limit(Some(ENOUGH));
+        let mut worker = worker(plan, number, &stop).with_limit(Some(enough));
         for run in (0..RUNS).filter_map(|replicate| worker.run(replicate)) {
             bytes += layout.row(&run).len() as u64;
             tried += 1;
-            cut |= run.status == Status::TimedOut;
+            cut = run.status == Status::TimedOut;
+            if cut {
+                break;
+            }
+        }
+        if clock.elapsed() >= enough {
+            break;
         }
     }
     let seconds_each = clock.elapsed().as_secs_f64() / tried.max(1) as f64;
@@ -59,4 +66,17 @@ pub fn probe(plan: &Plan, threads: usize) -> Probe {
     let of_point = plan.columns.len() as u64 * SUMMARY + layout.n_series as u64 * SERIES;
     let tables = runs * bytes / tried.max(1) as u64 + n as u64 * of_point;
     Probe { runs, tried, cut, seconds_each, seconds: seconds_each * runs as f64 / threads.max(1) as f64, bytes: tables }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use folkmoot_model::scenario::Scenario;
+
+    #[test]
+    fn no_run_is_tried_after_one_that_ran_out_of_time() {
+        let scenario = Scenario::load("../../scenarios/partnership.toml").expect("a shipped scenario");
+        let probe = probe_within(Duration::ZERO, &Plan::of(&scenario, 5), 1);
+        assert_eq!((probe.tried, probe.cut), (1, true));
+    }
 }
