@@ -271,7 +271,7 @@ impl Anchor {
 /// A run that has come to its end.
 struct Run<'s> {
     scenario: &'s Scenario,
-    world: &'s World,
+    world: &'s World<'s>,
     record: Record<'s>,
     /// Days from the start, and what happened.
     events: Vec<(f64, Event)>,

@@ -32,8 +32,7 @@ use folkmoot_base::units::{Money, SourceId};
 /// # Ok::<(), folkmoot_model::scenario::Problems>(())
 /// ```
 pub struct Simulation<'s> {
-    scenario: &'s Scenario,
-    world: World,
+    world: World<'s>,
     intents: Vec<Intent>,
     votes: Vec<u64>,
     wanted: Vec<(f64, usize)>,
@@ -42,15 +41,15 @@ pub struct Simulation<'s> {
 impl<'s> Simulation<'s> {
     /// Replicate `replicate` of a scenario, before its first tick.
     pub fn new(scenario: &'s Scenario, replicate: u64) -> Simulation<'s> {
-        let mut sim =
-            Simulation { scenario, world: World::default(), intents: Vec::new(), votes: Vec::new(), wanted: Vec::new() };
+        let world = World::empty(scenario, replicate);
+        let mut sim = Simulation { world, intents: Vec::new(), votes: Vec::new(), wanted: Vec::new() };
         sim.reset(replicate);
         sim
     }
 
     /// Starts over with another replicate, keeping the buffers.
     pub fn reset(&mut self, replicate: u64) {
-        self.world.restart(self.scenario, replicate);
+        self.world.restart(replicate);
         self.hold_elections();
     }
 
@@ -64,28 +63,28 @@ impl<'s> Simulation<'s> {
 
     /// The same, with the acts of the day worked off in another order. Nothing may depend on it: a test shuffles them.
     pub fn step_in_order(&mut self, mut order: impl FnMut(&mut [Intent])) -> bool {
-        if self.world.now().0 >= self.scenario.horizon.0 {
+        if self.world.now().0 >= self.world.scenario().horizon.0 {
             return false;
         }
         self.world.begin_tick();
         self.arrive();
         self.decide();
         order(&mut self.intents);
-        self.world.apply(self.scenario, &self.intents);
-        self.world.judge_touched(self.scenario);
+        self.world.apply(&self.intents);
+        self.world.judge_touched();
         // Members of bodies that have let something pass today may tell others what they saw in it, before it is carried out.
         self.ask(agents::speak_up);
-        self.world.execute(self.scenario);
-        self.world.work(self.scenario);
+        self.world.execute();
+        self.world.work();
         self.leave();
-        self.world.watch_for_capture(self.scenario);
+        self.world.watch_for_capture();
         self.check();
         self.world.end_tick();
         true
     }
 
     /// The world after the last tick.
-    pub fn world(&self) -> &World {
+    pub fn world(&self) -> &World<'s> {
         &self.world
     }
 
@@ -97,58 +96,58 @@ impl<'s> Simulation<'s> {
     fn arrive(&mut self) {
         self.recall();
         self.hold_elections();
-        self.world.pay_tranches(self.scenario);
-        self.world.refill_budgets(self.scenario);
-        self.world.weigh_leverage(self.scenario);
-        self.world.fade_reputation(self.scenario);
-        self.world.step_protest(self.scenario);
-        self.world.drift(self.scenario);
-        self.world.discover(self.scenario);
-        self.world.plot(self.scenario);
-        for source in 0..self.scenario.sources.len() {
+        self.world.pay_tranches();
+        self.world.refill_budgets();
+        self.world.weigh_leverage();
+        self.world.fade_reputation();
+        self.world.step_protest();
+        self.world.drift();
+        self.world.discover();
+        self.world.plot();
+        for source in 0..self.world.scenario().sources.len() {
             let source = SourceId::at(source);
-            while let Some(idea) = self.world.next_idea(self.scenario, source) {
+            while let Some(idea) = self.world.next_idea(source) {
                 self.bring_forward(idea);
             }
         }
-        self.world.ring(self.scenario);
+        self.world.ring();
     }
 
     /// Elections whose day it is, one body after the other.
     fn hold_elections(&mut self) {
         while let Some(body) = self.world.next_election() {
-            agents::elect(View::of(&self.world, self.scenario), body, &mut self.votes);
-            self.world.seat(self.scenario, body, &self.votes);
+            agents::elect(View::of(&self.world), body, &mut self.votes);
+            self.world.seat(body, &self.votes);
         }
     }
 
     /// Those who elect a body are asked whether they want another, where they may.
     fn recall(&mut self) {
-        for place in 0..self.scenario.bodies.len() {
-            if let Some((body, elected)) = self.world.asks_for_recall(self.scenario, place) {
-                let unhappy = agents::want_recall(View::of(&self.world, self.scenario), elected.by);
+        for place in 0..self.world.scenario().bodies.len() {
+            if let Some((body, elected)) = self.world.asks_for_recall(place) {
+                let unhappy = agents::want_recall(View::of(&self.world), elected.by);
                 self.world.recall(body, elected, unhappy);
             }
         }
     }
 
     fn bring_forward(&mut self, idea: Idea) {
-        let view = View::of(&self.world, self.scenario);
+        let view = View::of(&self.world);
         let idea = agents::shade(view, idea);
-        let is_selective = self.scenario.sources[idea.source.idx()].selective;
+        let is_selective = self.world.scenario().sources[idea.source.idx()].selective;
         if self.world.takes_proposals() && (!is_selective || agents::wants_to_submit(view, &idea)) {
-            self.world.submit(self.scenario, &idea, Money(0), false);
+            self.world.submit(&idea, Money(0), false);
         } else {
             self.world.keep_back(&idea);
         }
     }
 
     fn decide(&mut self) {
-        self.world.read(self.scenario);
-        self.world.ask_again(self.scenario);
-        self.world.meet(self.scenario);
-        self.world.call_judges(self.scenario);
-        let view = View::of(&self.world, self.scenario);
+        self.world.read();
+        self.world.ask_again();
+        self.world.meet();
+        self.world.call_judges();
+        let view = View::of(&self.world);
         agents::decide(view, &self.world.fresh, &self.world.hearings, &mut self.intents);
         agents::choose(view, &mut self.wanted, &mut self.intents);
     }
@@ -156,25 +155,25 @@ impl<'s> Simulation<'s> {
     /// Asks everybody about one thing, and carries out what they want.
     fn ask(&mut self, about: fn(View, &mut Vec<Intent>)) {
         self.intents.clear();
-        about(View::of(&self.world, self.scenario), &mut self.intents);
-        self.world.apply(self.scenario, &self.intents);
+        about(View::of(&self.world), &mut self.intents);
+        self.world.apply(&self.intents);
     }
 
     fn leave(&mut self) {
-        self.world.forget_departures(self.scenario);
+        self.world.forget_departures();
         if self.world.asks_about_protest() {
             self.ask(agents::decide_to_protest);
         }
-        if self.world.asks_about_leaving(self.scenario) {
+        if self.world.asks_about_leaving() {
             self.ask(agents::decide_to_leave);
-            self.world.open_fork(&self.scenario.organisation.exit);
+            self.world.open_fork();
         }
-        self.world.let_go(self.scenario);
+        self.world.let_go();
     }
 
     fn check(&self) {
         if let Err(broken) = self.world.check() {
-            let Scenario { name, seed, .. } = self.scenario;
+            let Scenario { name, seed, .. } = self.world.scenario();
             let (replicate, tick) = (self.world.replicate(), self.world.now().0);
             panic!("{broken}: scenario `{name}`, seed {seed}, replicate {replicate}, tick {tick}");
         }

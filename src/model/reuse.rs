@@ -36,16 +36,28 @@ impl<T> Reuse for VecDeque<T> {
 }
 
 /// A new value of a type in the room of an old one: what is listed first is emptied, what is listed after that starts over itself.
+/// The rest is as by default, or as in the value behind `..`.
 macro_rules! emptied {
     ($old:ident as $kind:ident: $($list:ident),* $(; $($whole:ident),*)?) => {
+        $crate::reuse::emptied!($old as $kind: $($list),*; $($($whole),*)?; ..$kind::default())
+    };
+    ($old:ident as $kind:ident: $($list:ident),*; $($whole:ident),*; ..$rest:expr) => {
         $kind {
             $($list: $crate::reuse::Reuse::emptied(&mut $old.$list),)*
-            $($($whole: std::mem::take(&mut $old.$whole),)*)?
-            ..$kind::default()
+            $($whole: std::mem::take(&mut $old.$whole),)*
+            ..$rest
         }
     };
 }
 pub(crate) use emptied;
+
+/// A value of a type that has no default: the fields behind the semicolon have theirs.
+macro_rules! with_defaults {
+    ($kind:ident { $($field:ident $(: $value:expr)?),*; $($rest:ident),* }) => {
+        $kind { $($field $(: $value)?,)* $($rest: Default::default(),)* }
+    };
+}
+pub(crate) use with_defaults;
 
 /// A list as long as this, with the same value everywhere, in its room.
 pub(crate) fn refilled<T: Clone>(list: &mut Vec<T>, value: T) -> Vec<T> {

@@ -13,7 +13,7 @@ use folkmoot_base::units::{Money, Ratio, SourceId, StageId, Ticks};
 #[derive(Clone, Copy)]
 struct Walk<'w> {
     scenario: &'w Scenario,
-    world: &'w World,
+    world: &'w World<'w>,
     source: SourceId,
     route: &'w Route,
     cost: Money,

@@ -20,7 +20,7 @@ pub struct Scene<'a> {
     /// Who is called what.
     pub names: &'a Names<'a>,
     /// The columns after the tick.
-    pub world: &'a World,
+    pub world: &'a World<'a>,
     /// The tick that is told.
     pub now: Tick,
 }

@@ -6,7 +6,6 @@ use super::readers::{Act, Marks};
 use super::stakes::On;
 use super::standing::{Slot, Standing};
 use crate::event::{Choice, Event};
-use crate::scenario::Scenario;
 use folkmoot_base::rules::Asks;
 use folkmoot_base::rules::choice::Mark;
 use folkmoot_base::rules::optimistic::Ground;
@@ -33,9 +32,9 @@ pub enum Intent {
     Protest(PartyId),
 }
 
-impl World {
+impl World<'_> {
     /// Carries out what agents want, in the order given. No tally depends on that order.
-    pub(crate) fn apply(&mut self, scenario: &Scenario, intents: &[Intent]) {
+    pub(crate) fn apply(&mut self, intents: &[Intent]) {
         let n_before = self.objections.len();
         for intent in intents {
             match *intent {
@@ -46,13 +45,13 @@ impl World {
                     self.vote(party, slot, choice);
                 }
                 Intent::Mark(party, slot, mark) => self.mark(party, slot, mark),
-                Intent::Object(party, slot, ground) if self.may_act(party, slot) => self.object(scenario, party, slot, ground),
-                Intent::Dread(party, slot, bad) => self.dread(scenario, party, slot, bad),
-                Intent::Tell(party, slot) => self.spread(scenario, party, slot),
+                Intent::Object(party, slot, ground) if self.may_act(party, slot) => self.object(party, slot, ground),
+                Intent::Dread(party, slot, bad) => self.dread(party, slot, bad),
+                Intent::Tell(party, slot) => self.spread(party, slot),
                 Intent::Rule(hearing, upheld, struck) => {
-                    self.rule(scenario, self.hearings[hearing as usize].objection, upheld, struck);
+                    self.rule(self.hearings[hearing as usize].objection, upheld, struck);
                 }
-                Intent::Notice(party) => self.change_notice(scenario, party),
+                Intent::Notice(party) => self.change_notice(party),
                 Intent::Protest(party) => self.parties.protests[party.idx()] ^= true,
                 Intent::Vote(..) | Intent::Object(..) => {}
             }
@@ -114,8 +113,8 @@ impl World {
         }
     }
 
-    fn object(&mut self, scenario: &Scenario, party: PartyId, slot: Slot, ground: Ground) {
-        let stage = self.stage(scenario, slot);
+    fn object(&mut self, party: PartyId, slot: Slot, ground: Ground) {
+        let stage = self.stage(slot);
         let bond = stage.mechanism.bond();
         if bond.0 > 0 && !self.stake(slot, party, bond, On::Objection) {
             self.has_acted(party, slot);
@@ -128,7 +127,7 @@ impl World {
         let proposal = standing.proposal;
         self.voices.push(Voice { proposal, party });
         self.events.push(Event::Objected(party, proposal, ground));
-        let verdict = self.file_objection(scenario, stage, (party, slot), ground);
+        let verdict = self.file_objection(stage, (party, slot), ground);
         if let Some(stands) = verdict {
             self.events.push(Event::Judged(party, proposal, stands, 0));
         }
@@ -137,6 +136,6 @@ impl World {
         } else {
             self.has_acted(party, slot);
         }
-        self.raise_alarm(scenario, slot);
+        self.raise_alarm(slot);
     }
 }

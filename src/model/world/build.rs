@@ -6,7 +6,7 @@ use super::standing::Slot;
 use super::submitted::mean_of_submitted;
 use super::teams::Team;
 use super::{Desk, Ideals, Judging, Parties, World};
-use crate::reuse::{Reuse, emptied};
+use crate::reuse::{Reuse, emptied, with_defaults};
 use crate::scenario::{BodyKind, Distribution, Group, Scenario};
 use folkmoot_base::dice::{Dice, Key, Purpose, Stream, axes};
 use folkmoot_base::math;
@@ -16,9 +16,28 @@ use std::mem::take;
 /// The replicate whose people everybody gets where people are fixed: one that no run has.
 const FIXED_PEOPLE: u64 = u64::MAX;
 
-impl World {
+impl<'s> World<'s> {
+    /// A world with nobody in it, until [`World::restart`] settles it.
+    pub(crate) fn empty(scenario: &'s Scenario, replicate: u64) -> World<'s> {
+        with_defaults!(World {
+            scenario,
+            replicate,
+            dice: Dice::new(scenario.seed, replicate),
+            course: scenario.space.course,
+            purpose: scenario.space.purpose,
+            mean_stake: mean_stake(scenario),
+            stirred: true,
+            protest: scenario.organisation.protest.map(|protest| super::Machine::new(protest.config));
+            now, parties, ideals, trust, seats, desk, proposals, standings, free_slots, open, openings, accepted, leaving,
+            objections, hearings, judges, usual_turnout, arrivals, teams, treasury, lean, dependency, contagion, notices, going,
+            claims, voices, fears, passed, without, tallies, watch, hidden, schemes, hall, fresh, slate, events, closings,
+            n_decided, n_active, pairs, walks, offices, trusted, panel, pipelines, rage_quit_ends, fork_closes, in_force,
+            rounds, stakes
+        })
+    }
+
     /// Puts the world of a replicate before its first tick, in the buffers of the last one.
-    pub(crate) fn restart(&mut self, scenario: &Scenario, replicate: u64) {
+    pub(crate) fn restart(&mut self, replicate: u64) {
         for at in 0..self.open.len() {
             self.free(self.open[at]);
         }
@@ -27,31 +46,24 @@ impl World {
         let mut free_slots = self.free_slots.emptied();
         free_slots.extend((0..n_slots).rev().map(Slot));
         *self = World {
-            replicate,
-            dice: Dice::new(scenario.seed, replicate),
-            course: scenario.space.course,
-            purpose: scenario.space.purpose,
-            mean_stake: mean_stake(scenario),
-            stirred: true,
-            protest: scenario.organisation.protest.map(|protest| super::Machine::new(protest.config)),
-            kind_of_source: scenario.sources.iter().map(|source| source.kind).collect(),
             free_slots,
-            rounds: take(&mut self.rounds).map(Rounds::restarted).or_else(|| Rounds::of(scenario)),
+            rounds: take(&mut self.rounds).map(Rounds::restarted).or_else(|| Rounds::of(self.scenario)),
             ..emptied!(self as World:
                 parties, trust, proposals, open, openings, accepted, leaving, objections, hearings, judges, usual_turnout,
                 arrivals, dependency, notices, going, claims, voices, fears, passed, tallies, watch, hidden, fresh, slate,
                 events, closings, pipelines;
                 ideals, seats, desk, standings, teams, treasury, without, hall, walks, offices, trusted, panel, in_force,
-                stakes)
+                stakes; ..World::empty(self.scenario, replicate))
         };
-        self.settle(scenario);
+        self.settle();
     }
 
     /// People, seats, cells and money, and the first ideas. What was taken over whole starts over itself.
-    fn settle(&mut self, scenario: &Scenario) {
-        self.populate(scenario);
+    fn settle(&mut self) {
+        let scenario = self.scenario;
+        self.populate();
         self.n_active = u32::try_from(self.parties.group.len()).expect("parties are counted in u32");
-        self.make_room(scenario);
+        self.make_room();
         let submitted = mean_of_submitted(scenario);
         self.trust.extend(scenario.groups.iter().map(|group| group.trust.unwrap_or(submitted)));
         // Whoever joins expects something of it: a party that starts from nothing would leave before anything was done.
@@ -62,24 +74,26 @@ impl World {
             team.restart(self.purpose, cell, scenario.clock.days_per_tick());
         }
         self.walks.restart(scenario, &self.dice);
-        self.open_treasury(scenario);
+        self.open_treasury();
         self.hall.restart(scenario.bodies.len());
         self.usual_turnout.resize(self.seats.n_rows(), Ratio::HALF);
         // No period has been given to anybody yet.
         self.pipelines.resize(self.seats.n_rows(), None);
         self.restart_hats();
         self.stakes.restart(&self.parties.purse);
-        self.restart_arrivals(scenario);
+        self.restart_arrivals();
     }
 
     /// Room for more proposals than will come in all but one run of a million, so that a run need not grow its tables.
-    fn make_room(&mut self, scenario: &Scenario) {
+    fn make_room(&mut self) {
+        let scenario = self.scenario;
         let days = scenario.clock.days(scenario.horizon);
         let expected: f64 = scenario.sources.iter().map(|source| source.per_day * days).sum();
         self.proposals.make_room((expected + 6.0 * math::sqrt(expected) + 16.0) as usize);
     }
 
-    fn open_treasury(&mut self, scenario: &Scenario) {
+    fn open_treasury(&mut self) {
+        let scenario = self.scenario;
         self.treasury.restart(scenario.organisation.exit.charged, scenario.cells.len());
         for (p, pledge) in self.parties.pledge.iter().enumerate().filter(|(_, pledge)| pledge.0 > 0) {
             let party = PartyId::at(p);
@@ -87,7 +101,8 @@ impl World {
         }
     }
 
-    fn populate(&mut self, scenario: &Scenario) {
+    fn populate(&mut self) {
+        let scenario = self.scenario;
         let dice = if scenario.people_fixed { Dice::new(scenario.seed, FIXED_PEOPLE) } else { self.dice.clone() };
         let World { parties, ideals, desk, seats, offices, trusted, .. } = self;
         ideals.restart(scenario.space.axes as usize);

@@ -3,7 +3,6 @@
 use super::World;
 use crate::event::{Event, Outcome};
 use crate::reuse::Reuse;
-use crate::scenario::Scenario;
 use folkmoot_base::units::Tick;
 use serde::Serialize;
 
@@ -32,9 +31,10 @@ impl Reuse for Watch {
     }
 }
 
-impl World {
+impl World<'_> {
     /// Looks at what happened today. The first day on which a condition is true is an event.
-    pub(crate) fn watch_for_capture(&mut self, scenario: &Scenario) {
+    pub(crate) fn watch_for_capture(&mut self) {
+        let scenario = self.scenario;
         let conditions = scenario.organisation.captured;
         if scenario.organisation.adversary.is_none() {
             return;

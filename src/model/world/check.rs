@@ -26,7 +26,7 @@ pub enum Broken {
     Lost,
 }
 
-impl World {
+impl World<'_> {
     /// Checks conservation and bounds.
     ///
     /// # Errors

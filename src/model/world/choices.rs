@@ -7,7 +7,7 @@ use crate::event::Event;
 use folkmoot_base::rules::choice::{Choice, Mark, Slate};
 use folkmoot_base::units::{PartyId, Weight};
 
-impl World {
+impl World<'_> {
     /// Lays what is compared side by side, the oldest first.
     pub(in crate::world) fn line_up(&self, slots: &mut [Slot]) {
         slots.sort_unstable_by_key(|slot| (self.compared_by(*slot), self.standings[slot.idx()].proposal));

@@ -3,16 +3,16 @@
 use super::World;
 use super::teams::Package;
 use crate::event::{Event, Outcome};
-use crate::scenario::{Pays, Scenario};
+use crate::scenario::Pays;
 use folkmoot_base::units::{Point, ProposalId, distance_squared, moved};
 
-impl World {
+impl World<'_> {
     /// Carries out what was accepted today: money is committed, the course moves, work is queued. Frees the slots of all that is
     /// decided.
-    pub(crate) fn execute(&mut self, scenario: &Scenario) {
+    pub(crate) fn execute(&mut self) {
         for at in 0..self.accepted.len() {
             let proposal = self.accepted[at];
-            if self.fund(scenario, proposal) {
+            if self.fund(proposal) {
                 let before = distance_squared(&self.course, &self.purpose);
                 let step = self.proposals.step[proposal.idx()];
                 self.move_course(&step);
@@ -20,12 +20,12 @@ impl World {
                 let row = proposal.idx();
                 self.proposals.delivered[row] = self.proposals.merit[row] + gain;
                 self.stirred = true;
-                self.decide(scenario, proposal, Outcome::Executed);
-                if let Some(body) = scenario.sources[self.proposals.source[row].idx()].expels {
-                    self.expel(scenario, body, self.proposals.proposer[row]);
+                self.decide(proposal, Outcome::Executed);
+                if let Some(body) = self.scenario.sources[self.proposals.source[row].idx()].expels {
+                    self.expel(body, self.proposals.proposer[row]);
                 }
             } else {
-                self.decide(scenario, proposal, Outcome::Unfunded);
+                self.decide(proposal, Outcome::Unfunded);
             }
         }
         self.accepted.clear();
@@ -45,13 +45,13 @@ impl World {
     }
 
     /// Finds the money for an accepted proposal and sets it to its use; `false` if there is none.
-    fn fund(&mut self, scenario: &Scenario, proposal: ProposalId) -> bool {
+    fn fund(&mut self, proposal: ProposalId) -> bool {
         let at = proposal.idx();
         let (cost, local) = (self.proposals.cost[at], self.proposals.local[at]);
-        let cell = match scenario.sources[self.proposals.source[at].idx()].pays {
+        let cell = match self.scenario.sources[self.proposals.source[at].idx()].pays {
             Pays::Nothing => return true,
             Pays::Budgets => {
-                self.fill_budgets(scenario, cost);
+                self.fill_budgets(cost);
                 return true;
             }
             Pays::Work(cell) => Some(cell),
@@ -60,10 +60,10 @@ impl World {
         if !self.treasury.commit(cost, cell, local) {
             return false;
         }
-        self.divert(scenario, proposal);
+        self.divert(proposal);
         let honest = cost - self.proposals.diverted[at];
         if let Some(cell) = cell {
-            let left = honest.major() / scenario.cells[cell.idx()].day_rate;
+            let left = honest.major() / self.scenario.cells[cell.idx()].day_rate;
             self.teams[cell.idx()].queue.push_back(Package { proposal, left });
         } else {
             self.treasury.spend(honest);
@@ -72,16 +72,16 @@ impl World {
     }
 
     /// The proposal leaves its route for good.
-    pub(in crate::world) fn decide(&mut self, scenario: &Scenario, proposal: ProposalId, outcome: Outcome) {
+    pub(in crate::world) fn decide(&mut self, proposal: ProposalId, outcome: Outcome) {
         let at = proposal.idx();
         self.proposals.outcome[at] = Some(outcome);
         self.proposals.decided[at] = self.now;
         let source_id = self.proposals.source[at];
-        let source = &scenario.sources[source_id.idx()];
+        let source = &self.scenario.sources[source_id.idx()];
         let stopped = matches!(outcome, Outcome::Rejected | Outcome::Lapsed | Outcome::Withdrawn);
         if stopped {
             self.arrivals[source_id.idx()].met.0 += 1;
-            self.note_accusations(scenario, proposal);
+            self.note_accusations(proposal);
         } else {
             self.arrivals[source_id.idx()].met.1 += 1;
         }
@@ -90,7 +90,7 @@ impl World {
             self.voices.retain(|voice| voice.proposal != proposal);
         }
         self.settle_fears(proposal, outcome == Outcome::Executed);
-        self.settle_stakes(scenario, proposal, None, !stopped);
+        self.settle_stakes(proposal, None, !stopped);
         if let Some(cell) = source.cell() {
             self.teams[cell.idx()].heard(self.proposals.local[at], stopped);
         }

@@ -22,7 +22,7 @@ impl InForce {
     }
 }
 
-impl World {
+impl World<'_> {
     /// Nothing is in force.
     pub(in crate::world) fn restart_hats(&mut self) {
         self.in_force.resize_with(self.seats.n_rows(), InForce::default);

@@ -41,7 +41,7 @@ impl Cases {
     }
 }
 
-impl World {
+impl World<'_> {
     /// The proposer pays the fees of the first round, as far as its purse goes.
     pub(in crate::world) fn open_case(&mut self, rule: &Jury, slot: Slot) {
         let Standing { proposal, round, .. } = self.standings[slot.idx()];

@@ -4,8 +4,8 @@ use super::World;
 use super::mood::Reason;
 use super::readers::Marks;
 use crate::event::Event;
-use crate::scenario::{Group, Scenario};
-use folkmoot_base::rules::exit::{self, Exit, Takes};
+use crate::scenario::Group;
+use folkmoot_base::rules::exit::{self, Takes};
 use folkmoot_base::rules::fork::Fork;
 use folkmoot_base::units::{BodyId, Money, PartyId, Tick, Ticks};
 
@@ -24,9 +24,10 @@ pub(in crate::world) struct Notice {
     pub set_aside: Option<Money>,
 }
 
-impl World {
+impl World<'_> {
     /// Pays in the tranches that are due. Funders below their renewal threshold keep theirs, and so does whoever is on its way out.
-    pub(crate) fn pay_tranches(&mut self, scenario: &Scenario) {
+    pub(crate) fn pay_tranches(&mut self) {
+        let scenario = self.scenario;
         // By group, the number of the instalment that is due this morning, and how many there are.
         let instalment = |group: &Group| {
             let (count, every) =
@@ -41,7 +42,7 @@ impl World {
             let group = &scenario.groups[self.parties.group[funder.party.idx()].idx()];
             let Some((number, count)) = instalment(group).filter(|_| self.parties.active[funder.party.idx()]) else { continue };
             let is_leaving = self.parties.on_notice[funder.party.idx()];
-            if number > 0 && (is_leaving || self.mood(scenario, funder.party).level() < group.renewal) {
+            if number > 0 && (is_leaving || self.mood(funder.party).level() < group.renewal) {
                 self.events.push(Event::Skipped(funder.party));
                 continue;
             }
@@ -57,7 +58,8 @@ impl World {
     }
 
     /// What a funder may claim, before any shortage.
-    pub(in crate::world) fn claim(&self, right: &Exit, funder: usize) -> Money {
+    pub(in crate::world) fn claim(&self, funder: usize) -> Money {
+        let right = &self.scenario.organisation.exit;
         let whole = match right.takes {
             Takes::OwnUncommitted => self.treasury.own_uncommitted(funder),
             Takes::ProRata => self.treasury.pro_rata(funder),
@@ -73,13 +75,13 @@ impl World {
     }
 
     /// A party gives notice, or takes it back.
-    pub(in crate::world) fn change_notice(&mut self, scenario: &Scenario, party: PartyId) {
-        let right = &scenario.organisation.exit;
+    pub(in crate::world) fn change_notice(&mut self, party: PartyId) {
+        let right = &self.scenario.organisation.exit;
         if std::mem::take(&mut self.parties.on_notice[party.idx()]) {
             self.notices.retain(|notice| notice.party != party);
             self.events.push(Event::TookBack(party));
         } else {
-            let reason = self.mood(scenario, party).reason();
+            let reason = self.mood(party).reason();
             let alone = Some(self.now + right.notice.length).filter(|_| right.fork.is_none());
             let leaves = alone.or(self.fork_closes).unwrap_or(Tick::NEVER);
             self.give_notice(Notice { party, leaves, reason, bound: self.fork_closes.is_some(), set_aside: None });
@@ -95,14 +97,14 @@ impl World {
     }
 
     /// Those whose notice has run out leave. All of one day are paid together.
-    pub(crate) fn let_go(&mut self, scenario: &Scenario) {
+    pub(crate) fn let_go(&mut self) {
         if !self.notices.iter().any(|notice| notice.leaves <= self.now) {
             return;
         }
         let now = self.now;
         self.going.clear();
         self.going.extend(self.notices.iter().filter(|notice| notice.leaves <= now));
-        self.settle_claims(&scenario.organisation.exit);
+        self.settle_claims();
         self.fork_closes = self.fork_closes.filter(|closes| *closes > now);
         self.notices.retain(|notice| notice.leaves > now);
         for at in 0..self.going.len() {
@@ -112,36 +114,36 @@ impl World {
             }
             self.leave(party, set_aside.unwrap_or(self.claims[at]), reason);
         }
-        self.close_ranks(scenario);
+        self.close_ranks();
     }
 
     /// Somebody has left: votes are counted without them, and their offices go to others.
-    fn close_ranks(&mut self, scenario: &Scenario) {
-        self.recount(scenario);
-        self.seats.lay_out(scenario, &self.parties);
-        self.hand_over(scenario, self.now + Ticks(1));
+    fn close_ranks(&mut self) {
+        self.recount();
+        self.seats.lay_out(self.scenario, &self.parties);
+        self.hand_over(self.now + Ticks(1));
         self.stirred = true;
     }
 
     /// What those who go are paid from the money that is free now, one after the other; nothing to those for whom it has been set aside.
-    fn settle_claims(&mut self, right: &Exit) {
+    fn settle_claims(&mut self) {
         self.claims.clear();
         for at in 0..self.going.len() {
             let Notice { party, set_aside, .. } = self.going[at];
             let funder = self.funder_of(party).filter(|_| set_aside.is_none());
-            let claim = funder.map_or(Money(0), |funder| self.claim(right, funder));
+            let claim = funder.map_or(Money(0), |funder| self.claim(funder));
             self.claims.push(claim);
         }
-        exit::settle(right.paid, self.treasury.free(), &mut self.claims);
+        exit::settle(self.scenario.organisation.exit.paid, self.treasury.free(), &mut self.claims);
     }
 
     /// Sets money aside, today, for everybody whose notice can no longer be taken back: what is carried out while they wait for it cannot
     /// take it any more.
-    pub(in crate::world) fn set_aside(&mut self, scenario: &Scenario) {
+    pub(in crate::world) fn set_aside(&mut self) {
         let waits = |notice: &Notice| notice.bound && notice.set_aside.is_none();
         self.going.clear();
         self.going.extend(self.notices.iter().filter(|notice| waits(notice)));
-        self.settle_claims(&scenario.organisation.exit);
+        self.settle_claims();
         for (notice, claim) in self.notices.iter_mut().filter(|notice| waits(notice)).zip(&self.claims) {
             notice.set_aside = Some(*claim);
         }
@@ -162,7 +164,7 @@ impl World {
     ///
     /// # Source
     /// Moloch v2's guild kick: shares become loot, which has no vote and is paid out pro rata.
-    pub(in crate::world) fn expel(&mut self, scenario: &Scenario, body: BodyId, proposer: PartyId) {
+    pub(in crate::world) fn expel(&mut self, body: BodyId, proposer: PartyId) {
         let there = |party: &PartyId| self.parties.active[party.idx()] && *party != proposer;
         let off = |party: &PartyId| self.parties.off_course[party.idx()];
         let farthest = |one: PartyId, other: PartyId| if off(&other) > off(&one) { other } else { one };
@@ -171,7 +173,7 @@ impl World {
         self.notices.retain(|notice| notice.party != party);
         self.pay_out(party, paid);
         self.leave(party, paid, Reason::Expelled);
-        self.close_ranks(scenario);
+        self.close_ranks();
     }
 
     fn leave(&mut self, party: PartyId, paid: Money, reason: Reason) {
@@ -196,8 +198,8 @@ impl World {
     }
 
     /// Whether anything happened since parties last thought about leaving, and they may act on it today.
-    pub(crate) fn asks_about_leaving(&mut self, scenario: &Scenario) -> bool {
-        let right = &scenario.organisation.exit;
+    pub(crate) fn asks_about_leaving(&mut self) -> bool {
+        let right = &self.scenario.organisation.exit;
         let asks = self.stirred && (right.takes_notice(self.now) || right.notice.retractable && !self.notices.is_empty());
         self.stirred &= !asks;
         asks
@@ -209,8 +211,8 @@ impl World {
     }
 
     /// Once more money wants to leave than it takes, all who gave notice leave together, and whoever joins them in time.
-    pub(crate) fn open_fork(&mut self, right: &Exit) {
-        let Some(fork) = right.fork.filter(|_| self.fork_closes.is_none()) else { return };
+    pub(crate) fn open_fork(&mut self) {
+        let Some(fork) = self.scenario.organisation.exit.fork.filter(|_| self.fork_closes.is_none()) else { return };
         let paid_in = |party: PartyId| self.funder_of(party).map_or(Money(0), |funder| self.treasury.funders()[funder].paid_in);
         let there = self.treasury.funders().iter().filter(|funder| self.parties.active[funder.party.idx()]);
         let all: Money = there.map(|funder| funder.paid_in).sum();

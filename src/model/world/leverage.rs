@@ -5,8 +5,8 @@
 //! still to pay. Not to renew is power without any right to leave; reserves and plurality free the organisation from it.
 
 use super::{Funder, World};
-use crate::scenario::{BodyKind, Scenario, Tranches};
-use folkmoot_base::rules::exit::{self, Exit};
+use crate::scenario::{BodyKind, Tranches};
+use folkmoot_base::rules::exit;
 use folkmoot_base::units::{Money, Point, Tick};
 
 /// Where the leaders' wishes are drawn to: `(1 - weight) * own + pull`.
@@ -25,9 +25,10 @@ impl Lean {
     }
 }
 
-impl World {
+impl World<'_> {
     /// Takes stock of who depends on whom this morning.
-    pub(crate) fn weigh_leverage(&mut self, scenario: &Scenario) {
+    pub(crate) fn weigh_leverage(&mut self) {
+        let scenario = self.scenario;
         let law = &scenario.organisation.leverage;
         self.lean = Lean::default();
         // Who leans is moved every day; nobody else asks but metrics, at reporting dates.
@@ -38,13 +39,13 @@ impl World {
         }
         let mut dependency = std::mem::take(&mut self.dependency);
         dependency.clear();
-        dependency.extend((0..self.treasury.funders().len()).map(|funder| self.promised(scenario, funder).major()));
+        dependency.extend((0..self.treasury.funders().len()).map(|funder| self.promised(funder).major()));
         let days = scenario.clock.days(self.now.since(Tick(0)));
         let daily = (self.treasury.spent() + self.treasury.diverted()).major() / days.max(1.0);
         let coming = self.treasury.at_hand().major() + dependency.iter().sum::<f64>();
         let planned = coming.min(daily * law.horizon.in_days());
         for (funder, withheld) in dependency.iter_mut().enumerate() {
-            *withheld += self.would_take(&scenario.organisation.exit, funder).major();
+            *withheld += self.would_take(funder).major();
             *withheld = if planned > 0.0 { (1.0 - (coming - *withheld) / planned).clamp(0.0, 1.0) } else { 0.0 };
         }
         self.dependency = dependency;
@@ -60,7 +61,8 @@ impl World {
     }
 
     /// What a funder is still to pay within the planning horizon, and may keep.
-    fn promised(&self, scenario: &Scenario, funder: usize) -> Money {
+    fn promised(&self, funder: usize) -> Money {
+        let scenario = self.scenario;
         let Funder { party, pledged, .. } = self.treasury.funders()[funder];
         let Some(Tranches { count, every }) = scenario.groups[self.parties.group[party.idx()].idx()].tranches else {
             return Money(0);
@@ -77,12 +79,13 @@ impl World {
     }
 
     /// What a funder would be paid if it left today: nothing while nobody may.
-    fn would_take(&self, right: &Exit, funder: usize) -> Money {
+    fn would_take(&self, funder: usize) -> Money {
+        let right = &self.scenario.organisation.exit;
         let is_there = self.parties.active[self.treasury.funders()[funder].party.idx()];
         if !is_there || self.now.0 < right.lock_up.0 {
             return Money(0);
         }
-        let mut claims = [self.claim(right, funder)];
+        let mut claims = [self.claim(funder)];
         exit::settle(right.paid, self.treasury.free(), &mut claims);
         claims[0]
     }

@@ -8,21 +8,20 @@ use super::calendar::{Calendar, TOGETHER, some_at_a_time};
 use super::readers::{Marks, Readers};
 use super::standing::Slot;
 use crate::event::Event;
-use crate::scenario::Scenario;
 use folkmoot_base::dice::Purpose;
 use folkmoot_base::math;
 use folkmoot_base::units::{PartyId, Tick};
 use std::ops::Range;
 
-impl World {
+impl World<'_> {
     /// Before another stage asks: what those who read alone still need of the proposal.
-    pub(in crate::world) fn settle_loners(&mut self, scenario: &Scenario, slot: Slot) {
+    pub(in crate::world) fn settle_loners(&mut self, slot: Slot) {
         let World { seats, standings, desk, proposals, .. } = self;
         let standing = &mut standings[slot.idx()];
         let Some(body) = standing.audience else { return };
         let had = f64::from(standing.had(Tick::NEVER).0);
         let stretch = proposals.need[standing.proposal.idx()] / standing.salience;
-        for run in seats.runs(body).iter().filter(|run| scenario.groups[run.group].alone) {
+        for run in seats.runs(body).iter().filter(|run| self.scenario.groups[run.group].alone) {
             let Calendar { rates, bench, .. } = &mut desk.calendar;
             for some in some_at_a_time(run.parties()) {
                 standing.readers.work_out_all(some.clone(), stretch, &mut bench.numbers);
@@ -99,11 +98,11 @@ impl World {
 
     /// Lays a proposal before members who read each item alone: notes who will have read it before the stage closes. The others are found
     /// unread then, at no cost until then.
-    pub(in crate::world) fn lay_before_loners(&mut self, scenario: &Scenario, slot: Slot, group: usize, range: Range<usize>) {
+    pub(in crate::world) fn lay_before_loners(&mut self, slot: Slot, group: usize, range: Range<usize>) {
         let World { standings, desk, proposals, dice, now, .. } = self;
         let (standing, calendar) = (&mut standings[slot.idx()], &mut desk.calendar);
         let at = standing.proposal.idx();
-        let mut luck = dice.stream(Purpose::Judgement, proposals.lineage[at].0, scenario.groups[group].key, 0);
+        let mut luck = dice.stream(Purpose::Judgement, proposals.lineage[at].0, self.scenario.groups[group].key, 0);
         // A day more than there is, for rounding.
         let days = f64::from(standing.latest.since(*now).0) + 1.0;
         let (stretch, salience) = (proposals.need[at] / standing.salience, standing.salience);
@@ -147,11 +146,11 @@ impl World {
     }
 
     /// A proposal becomes conspicuous to readers who read each item alone: what they still need of it takes them less time from tomorrow on.
-    pub(in crate::world) fn rouse_loners(&mut self, scenario: &Scenario, slot: Slot, group: usize, range: Range<usize>) {
+    pub(in crate::world) fn rouse_loners(&mut self, slot: Slot, group: usize, range: Range<usize>) {
         let World { standings, desk, proposals, dice, now, .. } = self;
         let (standing, calendar) = (&mut standings[slot.idx()], &mut desk.calendar);
         let at = standing.proposal.idx();
-        let mut luck = dice.stream(Purpose::Judgement, proposals.lineage[at].0, scenario.groups[group].key, 0);
+        let mut luck = dice.stream(Purpose::Judgement, proposals.lineage[at].0, self.scenario.groups[group].key, 0);
         let stretch = proposals.need[at] / standing.salience;
         // Objections are made in the evening, after the day's reading.
         let tomorrow = Tick(now.0 + 1);
@@ -165,7 +164,7 @@ impl World {
             for (p, luck) in some.zip(&bench.luck) {
                 if marks[p].any(Marks::QUEUED) {
                     let so_far = notes.rate(PartyId::at(p)) * had;
-                    let left = (number[p] - so_far) * standing.salience / scenario.value.alarm.0;
+                    let left = (number[p] - so_far) * standing.salience / self.scenario.value.alarm.0;
                     number[p] = so_far + left;
                     notes.add((PartyId::at(p), *luck), left, tomorrow);
                 }

@@ -6,7 +6,7 @@ use super::reading::Minds;
 use super::standing::Slot;
 use crate::event::Event;
 use crate::reuse::{Reuse, emptied_each};
-use crate::scenario::{Meetings, Scenario};
+use crate::scenario::Meetings;
 use folkmoot_base::dice::Purpose;
 use folkmoot_base::units::{BodyId, PartyId};
 
@@ -25,35 +25,35 @@ impl Hall {
     }
 }
 
-impl World {
+impl World<'_> {
     /// Holds the meetings of the day. Objections come first, then proposals, until the slots are used up.
     ///
     /// What an attender has not read is read at the meeting, at the expense of the days that follow.
-    pub(crate) fn meet(&mut self, scenario: &Scenario) {
-        for (idx, body) in scenario.bodies.iter().enumerate() {
+    pub(crate) fn meet(&mut self) {
+        for (idx, body) in self.scenario.bodies.iter().enumerate() {
             let is_due = |meets: &&Meetings| (self.now.0 + 1).is_multiple_of(meets.every.0);
             let Some(meets) = body.meets.as_ref().filter(is_due) else { continue };
             let id = BodyId::at(idx);
-            self.call_together(scenario, id, meets);
+            self.call_together(id, meets);
             let present = u32::try_from(self.hall.present.len()).expect("members are counted in u32");
             let still_there = self.seats.members(id).filter(|party| self.parties.active[party.idx()]).count() as u64;
             let quorate = meets.quorum.is_none_or(|quorum| quorum.is_reached_by(u64::from(present), still_there));
             self.events.push(Event::Met(id, present, quorate));
             if quorate && present > 0 {
                 let mut slots = meets.slots.unwrap_or(u32::MAX);
-                self.hear_objections(scenario, id, &mut slots);
-                self.table(scenario, id, slots);
+                self.hear_objections(id, &mut slots);
+                self.table(id, slots);
             }
         }
     }
 
-    fn call_together(&mut self, scenario: &Scenario, id: BodyId, meets: &Meetings) {
+    fn call_together(&mut self, id: BodyId, meets: &Meetings) {
         let World { hall, seats, dice, parties, now, .. } = self;
-        let subject = scenario.bodies[id.idx()].key.nth(u64::from(now.0 / meets.every.0));
+        let subject = self.scenario.bodies[id.idx()].key.nth(u64::from(now.0 / meets.every.0));
         let attendance = meets.attendance.value();
         hall.present.clear();
         for run in seats.runs(id) {
-            let mut stream = dice.stream(Purpose::Attendance, subject, scenario.groups[run.group].key, 0);
+            let mut stream = dice.stream(Purpose::Attendance, subject, self.scenario.groups[run.group].key, 0);
             for k in 0..run.len {
                 let party = PartyId(run.first.0 + k);
                 if stream.uniform() < attendance && parties.active[party.idx()] {
@@ -64,9 +64,9 @@ impl World {
     }
 
     /// Members who were not at the meeting that let a proposal pass read the minutes, at the expense of the days that follow.
-    pub(in crate::world) fn read_minutes(&mut self, scenario: &Scenario, slot: Slot, body: BodyId) {
+    pub(in crate::world) fn read_minutes(&mut self, slot: Slot, body: BodyId) {
         let World { seats, standings, proposals, desk, events, dice, parties, .. } = self;
-        let minds = Minds { scenario, dice, parties, proposals };
+        let minds = Minds { scenario: self.scenario, dice, parties, proposals };
         let standing = &mut standings[slot.idx()];
         let proposal = standing.proposal;
         for party in seats.members(body).filter(|party| parties.active[party.idx()]) {
@@ -79,9 +79,9 @@ impl World {
 
     /// Deals with the oldest items that somebody present may act on; the others wait and take no slot. Everybody present who may
     /// act on an item has read it then, and speaks.
-    fn table(&mut self, scenario: &Scenario, body: BodyId, slots: u32) {
+    fn table(&mut self, body: BodyId, slots: u32) {
         let World { hall, standings, proposals, desk, fresh, events, dice, parties, .. } = self;
-        let minds = Minds { scenario, dice, parties, proposals };
+        let minds = Minds { scenario: self.scenario, dice, parties, proposals };
         let mut left = slots;
         for slot in &hall.agenda[body.idx()] {
             let standing = &mut standings[slot.idx()];

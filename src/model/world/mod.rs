@@ -80,13 +80,14 @@ use stakes::Stakes;
 use standing::Standing;
 
 use crate::event::Event;
+use crate::scenario::Scenario;
 use folkmoot_base::dice::Dice;
 use folkmoot_base::rules::dual_governance::machine::Machine;
 use folkmoot_base::units::{BodyId, KindId, Money, PartyId, Point, ProposalId, Ratio, StageId, Tick};
 
-/// Everything that changes in a run.
-#[derive(Default)]
-pub struct World {
+/// Everything that changes in a run of a scenario.
+pub struct World<'s> {
+    pub(in crate::world) scenario: &'s Scenario,
     pub(in crate::world) replicate: u64,
     pub(in crate::world) dice: Dice,
     pub(in crate::world) now: Tick,
@@ -139,7 +140,6 @@ pub struct World {
     pub(in crate::world) n_decided: usize,
     pub(in crate::world) n_active: u32,
     pub(in crate::world) pairs: u64,
-    pub(in crate::world) kind_of_source: Vec<KindId>,
     pub(in crate::world) walks: walks::Walks,
     pub(in crate::world) offices: offices::Offices,
     pub(in crate::world) trusted: representation::Trusted,
@@ -164,7 +164,12 @@ pub struct Opening {
     paced: bool,
 }
 
-impl World {
+impl<'s> World<'s> {
+    /// What this is a run of.
+    pub fn scenario(&self) -> &'s Scenario {
+        self.scenario
+    }
+
     /// The number of this replicate.
     pub fn replicate(&self) -> u64 {
         self.replicate
@@ -207,7 +212,7 @@ impl World {
 
     /// The kind of decision that a proposal asks for.
     pub fn kind_of(&self, proposal: ProposalId) -> KindId {
-        self.kind_of_source[self.proposals.source[proposal.idx()].idx()]
+        self.scenario.sources[self.proposals.source[proposal.idx()].idx()].kind
     }
 
     /// Proposals in their route.

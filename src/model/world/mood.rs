@@ -70,11 +70,12 @@ pub(in crate::world) fn own_benefit(scenario: &Scenario, id: GroupId, source: So
     if gains { group.own_benefit } else { 0.0 }
 }
 
-impl World {
+impl World<'_> {
     /// Everybody takes in a completed piece of work: `S += omega (u + heard - delay - S)`.
     ///
     /// The gain is that of the step from where the course would be without it; diverted money does not show yet.
-    pub(in crate::world) fn take_in_completion(&mut self, scenario: &Scenario, proposal: ProposalId) {
+    pub(in crate::world) fn take_in_completion(&mut self, proposal: ProposalId) {
+        let scenario = self.scenario;
         let at = proposal.idx();
         let feelings = &scenario.organisation.feelings;
         let step = self.proposals.step[at];
@@ -94,59 +95,59 @@ impl World {
                 }
             });
         }
-        self.comfort_nobody(scenario, proposal);
+        self.comfort_nobody(proposal);
         self.stirred = true;
     }
 
     /// Those whose objection was overruled resent it.
-    fn comfort_nobody(&mut self, scenario: &Scenario, proposal: ProposalId) {
+    fn comfort_nobody(&mut self, proposal: ProposalId) {
         let World { voices, parties, .. } = self;
         for voice in voices.iter().filter(|voice| voice.proposal == proposal) {
             let p = voice.party.idx();
-            let omega = scenario.groups[parties.group[p].idx()].omega;
-            parties.satisfaction[p] += omega * scenario.organisation.feelings.overruled.0;
+            let omega = self.scenario.groups[parties.group[p].idx()].omega;
+            parties.satisfaction[p] += omega * self.scenario.organisation.feelings.overruled.0;
         }
         voices.retain(|voice| voice.proposal != proposal);
     }
 
     /// What a party feels now.
-    pub(in crate::world) fn mood(&self, scenario: &Scenario, party: PartyId) -> Mood {
-        let ahead = if self.waiting_weighs(scenario) { self.claimed_before(scenario, Some(party)) } else { Money(0) };
-        self.mood_behind(scenario, party, ahead)
+    pub(in crate::world) fn mood(&self, party: PartyId) -> Mood {
+        let ahead = if self.waiting_weighs() { self.claimed_before(Some(party)) } else { Money(0) };
+        self.mood_behind(party, ahead)
     }
 
     /// The same for a party that stands behind others who claim this much.
-    fn mood_behind(&self, scenario: &Scenario, party: PartyId, ahead: Money) -> Mood {
+    fn mood_behind(&self, party: PartyId, ahead: Money) -> Mood {
         let p = party.idx();
-        let feelings = &scenario.organisation.feelings;
+        let feelings = &self.scenario.organisation.feelings;
         Mood {
             satisfaction: self.parties.satisfaction[p],
             distance: feelings.distance.0 * self.parties.off_course[p],
             contagion: feelings.contagion.0 * self.contagion,
-            waiting: if ahead > Money(0) { feelings.waiting.0 * self.loss_from_waiting(scenario, party, ahead) } else { 0.0 },
+            waiting: if ahead > Money(0) { feelings.waiting.0 * self.loss_from_waiting(party, ahead) } else { 0.0 },
         }
     }
 
     /// Whether anybody minds waiting behind others, there are others to wait behind, and those in front are paid more.
-    fn waiting_weighs(&self, scenario: &Scenario) -> bool {
-        let is_ordered = !matches!(scenario.organisation.exit.takes, Takes::ProRata | Takes::Nothing);
-        is_ordered && scenario.organisation.feelings.waiting.0 > 0.0 && !self.notices.is_empty()
+    fn waiting_weighs(&self) -> bool {
+        let is_ordered = !matches!(self.scenario.organisation.exit.takes, Takes::ProRata | Takes::Nothing);
+        is_ordered && self.scenario.organisation.feelings.waiting.0 > 0.0 && !self.notices.is_empty()
     }
 
     /// How far consecutive parties are above the levels below which they leave: [`World::mood`] of all of them together.
-    pub(in crate::world) fn patience(&self, scenario: &Scenario, range: Range<usize>, patience: &mut [f64]) {
+    pub(in crate::world) fn patience(&self, range: Range<usize>, patience: &mut [f64]) {
         let Parties { satisfaction, off_course, exit_threshold, on_notice, .. } = &self.parties;
         let thresholds = &exit_threshold[range.clone()];
-        if self.waiting_weighs(scenario) {
-            let all = self.claimed_before(scenario, None);
+        if self.waiting_weighs() {
+            let all = self.claimed_before(None);
             for ((patience, threshold), p) in patience.iter_mut().zip(thresholds).zip(range) {
                 let party = PartyId::at(p);
-                let ahead = if on_notice[p] { self.claimed_before(scenario, Some(party)) } else { all };
-                *patience = self.mood_behind(scenario, party, ahead).level() - threshold;
+                let ahead = if on_notice[p] { self.claimed_before(Some(party)) } else { all };
+                *patience = self.mood_behind(party, ahead).level() - threshold;
             }
             return;
         }
-        let feelings = &scenario.organisation.feelings;
+        let feelings = &self.scenario.organisation.feelings;
         let (weight, contagion) = (feelings.distance.0, feelings.contagion.0 * self.contagion);
         let columns = satisfaction[range.clone()].iter().zip(&off_course[range]).zip(thresholds);
         for (patience, ((felt, off), threshold)) in patience.iter_mut().zip(columns) {
@@ -155,24 +156,24 @@ impl World {
     }
 
     /// What everybody may claim who gave notice before a party; of one that gave none, all who did.
-    fn claimed_before(&self, scenario: &Scenario, party: Option<PartyId>) -> Money {
+    fn claimed_before(&self, party: Option<PartyId>) -> Money {
         let before = self.notices.iter().take_while(|notice| Some(notice.party) != party);
-        before.filter_map(|notice| self.funder_of(notice.party)).map(|f| self.claim(&scenario.organisation.exit, f)).sum()
+        before.filter_map(|notice| self.funder_of(notice.party)).map(|f| self.claim(f)).sum()
     }
 
     /// What a funder loses of its payment because others claim before it, 0 to 1. Whoever has given notice keeps its place: those behind it
     /// take nothing from it.
-    fn loss_from_waiting(&self, scenario: &Scenario, party: PartyId, ahead: Money) -> f64 {
-        let right = &scenario.organisation.exit;
+    fn loss_from_waiting(&self, party: PartyId, ahead: Money) -> f64 {
+        let right = &self.scenario.organisation.exit;
         let Some(own) = self.funder_of(party) else { return 0.0 };
-        exit::loss_from_waiting(right.paid, self.treasury.free(), ahead, self.claim(right, own)).map_or(0.0, Ratio::value)
+        exit::loss_from_waiting(right.paid, self.treasury.free(), ahead, self.claim(own)).map_or(0.0, Ratio::value)
     }
 
     /// The memory of departures fades.
-    pub(crate) fn forget_departures(&mut self, scenario: &Scenario) {
+    pub(crate) fn forget_departures(&mut self) {
         if self.contagion > 0.0 {
-            let days = scenario.clock.days_per_tick();
-            self.contagion *= math::exp(-days / scenario.organisation.feelings.memory.in_days());
+            let days = self.scenario.clock.days_per_tick();
+            self.contagion *= math::exp(-days / self.scenario.organisation.feelings.memory.in_days());
             self.stirred = true;
             if self.contagion < 1e-6 {
                 self.contagion = 0.0;

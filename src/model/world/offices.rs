@@ -40,7 +40,7 @@ impl Offices {
     }
 }
 
-impl World {
+impl<'s> World<'s> {
     /// The next body that elects today; `None` when all have.
     pub(crate) fn next_election(&self) -> Option<BodyId> {
         self.offices.next.iter().position(|next| *next <= self.now).map(BodyId::at)
@@ -55,8 +55,8 @@ impl World {
     /// Those with the most votes take their seats until the next election.
     ///
     /// * `votes`: by chair of the body.
-    pub(crate) fn seat(&mut self, scenario: &Scenario, body: BodyId, votes: &[u64]) {
-        let elected = scenario.bodies[body.idx()].elected.as_ref().expect("only elected bodies elect");
+    pub(crate) fn seat(&mut self, body: BodyId, votes: &[u64]) {
+        let elected = self.scenario.bodies[body.idx()].elected.as_ref().expect("only elected bodies elect");
         let World { offices, seats, parties, events, now, .. } = self;
         election::elect(votes, elected.seats, &mut offices.order);
         seats.fill(body, &offices.order);
@@ -67,19 +67,19 @@ impl World {
         }
         offices.barred[body.idx()].fill(false);
         offices.next[body.idx()] = *now + elected.term;
-        seats.lay_out(scenario, parties);
-        self.hand_over(scenario, self.now);
+        seats.lay_out(self.scenario, parties);
+        self.hand_over(self.now);
     }
 
     /// What lies on the desk of an office that somebody else holds now goes to the successor: its stage opens again on this morning.
-    pub(in crate::world) fn hand_over(&mut self, scenario: &Scenario, morning: Tick) {
+    pub(in crate::world) fn hand_over(&mut self, morning: Tick) {
         for at in (0..self.open.len()).rev() {
             let slot = self.open[at];
-            if !self.standings[slot.idx()].live || !self.has_changed_hands(scenario, slot) {
+            if !self.standings[slot.idx()].live || !self.has_changed_hands(slot) {
                 continue;
             }
-            self.close_books(scenario, slot, morning);
-            self.settle_loners(scenario, slot);
+            self.close_books(slot, morning);
+            self.settle_loners(slot);
             let standing = &mut self.standings[slot.idx()];
             standing.live = false;
             let (proposal, stage) = (standing.proposal, standing.stage);
@@ -89,9 +89,9 @@ impl World {
     }
 
     /// Whether one decides alone in an open stage, and that is no longer whoever was asked.
-    fn has_changed_hands(&self, scenario: &Scenario, slot: Slot) -> bool {
-        let (stage, standing) = (self.stage(scenario, slot), &self.standings[slot.idx()]);
-        let is_drawn = scenario.panel(stage, standing.round).is_some();
+    fn has_changed_hands(&self, slot: Slot) -> bool {
+        let (stage, standing) = (self.stage(slot), &self.standings[slot.idx()]);
+        let is_drawn = self.scenario.panel(stage, standing.round).is_some();
         let asked_another = || {
             let holder = self.seats.holders(standing.row, &self.parties.active).next();
             holder.is_some_and(|(_, party, _)| !standing.seats(party))
@@ -100,8 +100,8 @@ impl World {
     }
 
     /// A body whose electors are asked today whether they want another; `None` if this one's are not.
-    pub(crate) fn asks_for_recall<'s>(&self, scenario: &'s Scenario, body: usize) -> Option<(BodyId, &'s Election)> {
-        let elected = scenario.bodies[body].elected.as_ref()?;
+    pub(crate) fn asks_for_recall(&self, body: usize) -> Option<(BodyId, &'s Election)> {
+        let elected = self.scenario.bodies[body].elected.as_ref()?;
         let recall = elected.recall?;
         let asks = self.now.0 > 0 && self.now.0.is_multiple_of(recall.every.0.max(1));
         asks.then(|| (BodyId::at(body), elected))

@@ -5,7 +5,6 @@ use super::readers::{Act, Marks, NO_RUN, Readers};
 use super::stakes::On;
 use super::standing::Slot;
 use crate::event::Event;
-use crate::scenario::Scenario;
 use folkmoot_base::rules::dispute::claim::Claim;
 use folkmoot_base::rules::route::Stage;
 use folkmoot_base::rules::{Asks, Count, Mechanism, Memory, Side};
@@ -20,15 +19,15 @@ pub(in crate::world) fn end_of(opened: Tick, clock: Option<Ticks>, patience: Opt
     }
 }
 
-impl World {
+impl World<'_> {
     /// Opens the stages that are due, in the order in which they were asked for, and says whether there were any.
-    pub(in crate::world) fn open_due(&mut self, scenario: &Scenario) -> bool {
+    pub(in crate::world) fn open_due(&mut self) -> bool {
         let (mut at, mut any) = (0, false);
         while at < self.openings.len() {
             let opening = self.openings[at];
-            if opening.at <= self.now && self.may_enter(scenario, at) {
+            if opening.at <= self.now && self.may_enter(at) {
                 self.openings.remove(at);
-                self.open_stage(scenario, opening.proposal, opening.stage);
+                self.open_stage(opening.proposal, opening.stage);
                 any = true;
             } else {
                 at += 1;
@@ -37,7 +36,7 @@ impl World {
         any
     }
 
-    fn open_stage(&mut self, scenario: &Scenario, proposal: ProposalId, stage_id: StageId) {
+    fn open_stage(&mut self, proposal: ProposalId, stage_id: StageId) {
         let slot = self.proposals.slot[proposal.idx()];
         let row_idx = self.seats.row_of(self.proposals.source[proposal.idx()], stage_id);
         let row = self.seats.row(row_idx);
@@ -64,7 +63,7 @@ impl World {
         standing.groups.extend_from_slice(&row.groups);
         standing.readers.run_of.fill(NO_RUN);
         standing.readers.weight = self.seats.weighed(Some(row_idx));
-        let stage = self.stage(scenario, slot);
+        let stage = self.stage(slot);
         let round = stage.mechanism.ends(self.now);
         self.standings[slot.idx()].closes = end_of(self.now, stage.mechanism.wakes(), stage.lapses_after).min(round);
         self.standings[slot.idx()].latest = end_of(self.now, stage.mechanism.longest_clock(), stage.lapses_after).min(round);
@@ -74,9 +73,9 @@ impl World {
         self.events.push(Event::StageOpened(proposal, stage_id));
         if stage.mechanism.asks() != Asks::Nothing {
             self.standings[slot.idx()].audience = self.seats.row(row_idx).body;
-            self.invite(scenario, slot, stage);
+            self.invite(slot, stage);
         } else {
-            self.keep_watch(scenario, slot);
+            self.keep_watch(slot);
         }
         if let Mechanism::Dispute(rule) = &stage.mechanism {
             // The proposer claims that it should pass.
@@ -88,13 +87,13 @@ impl World {
     }
 
     /// Everybody entitled may act; those who have not read the proposal find it on their desk.
-    fn invite(&mut self, scenario: &Scenario, slot: Slot, stage: &Stage) {
+    fn invite(&mut self, slot: Slot, stage: &Stage) {
         let row_idx = self.standings[slot.idx()].row;
         let body = self.seats.row(row_idx).body.expect("a stage that asks has a body");
-        let rules = &scenario.bodies[body.idx()];
-        let drawn = scenario.panel(stage, self.standings[slot.idx()].round);
+        let rules = &self.scenario.bodies[body.idx()];
+        let drawn = self.scenario.panel(stage, self.standings[slot.idx()].round);
         if let Some(seats) = drawn {
-            self.draw_panel(scenario, slot, stage, seats);
+            self.draw_panel(slot, stage, seats);
         }
         for idx in 0..self.seats.runs(body).len() {
             let World { seats, standings, parties, .. } = self;
@@ -116,7 +115,7 @@ impl World {
                 standing.give_up(proposer, standing.readers.run_of[group]);
             }
             if !stage.at_meeting {
-                self.lay_before(scenario, slot, group, range);
+                self.lay_before(slot, group, range);
             }
         }
         if stage.at_meeting {
@@ -125,10 +124,10 @@ impl World {
     }
 
     /// Only time decides. Those who may protest go on reading, or else those who decided before, if people react to what they learn.
-    fn keep_watch(&mut self, scenario: &Scenario, slot: Slot) {
-        let law = &scenario.organisation.vigilance;
+    fn keep_watch(&mut self, slot: Slot) {
+        let law = &self.scenario.organisation.vigilance;
         let standing = &mut self.standings[slot.idx()];
-        standing.audience = scenario.organisation.protest.map(|protest| protest.body).or(standing.audience);
+        standing.audience = self.scenario.organisation.protest.map(|protest| protest.body).or(standing.audience);
         let Some(body) = standing.audience.filter(|_| law.reaction.0 > 0.0 || law.candour.num > 0) else { return };
         for idx in 0..self.seats.runs(body).len() {
             let World { seats, standings, parties, .. } = self;
@@ -136,7 +135,7 @@ impl World {
             let (group, range) = (run.group, run.parties());
             let members = standings[slot.idx()].readers.marks[range.clone()].iter_mut().zip(&parties.active[range.clone()]);
             members.for_each(|(marks, active)| marks.seat(*active));
-            self.lay_before(scenario, slot, group, range);
+            self.lay_before(slot, group, range);
         }
     }
 }

@@ -9,7 +9,6 @@ use super::readers::Marks;
 use super::seats::Run;
 use super::standing::Slot;
 use crate::event::Event;
-use crate::scenario::Scenario;
 use folkmoot_base::dice::Purpose;
 use folkmoot_base::rules::route::Stage;
 use folkmoot_base::rules::{GroupFacts, Side};
@@ -24,9 +23,9 @@ pub(in crate::world) struct Panel {
     hat: Vec<(f64, PartyId)>,
 }
 
-impl World {
+impl World<'_> {
     /// Draws the panel of a stage that opens; its electorate is counted as its members are invited. Who is recused is not drawn.
-    pub(in crate::world) fn draw_panel(&mut self, scenario: &Scenario, slot: Slot, stage: &Stage, seats: u32) {
+    pub(in crate::world) fn draw_panel(&mut self, slot: Slot, stage: &Stage, seats: u32) {
         let World { seats: chairs, standings, dice, proposals, parties, panel, events, .. } = self;
         let standing = &mut standings[slot.idx()];
         let (proposal, row) = (standing.proposal, chairs.row(standing.row));
@@ -39,7 +38,7 @@ impl World {
         standing.groups.fill(GroupFacts::default());
         panel.hat.clear();
         for run in chairs.runs(body) {
-            let mut stream = dice.stream(Purpose::Panel, subject, scenario.groups[run.group].key, 0);
+            let mut stream = dice.stream(Purpose::Panel, subject, self.scenario.groups[run.group].key, 0);
             for k in 0..run.len {
                 let (party, number) = (PartyId(run.first.0 + k), stream.uniform());
                 if parties.active[party.idx()] && !(stage.recuses_proposer && party == proposer) {

@@ -25,7 +25,7 @@ pub struct Closing {
     pub usual_turnout: Ratio,
 }
 
-impl World {
+impl World<'_> {
     /// How many of those entitled took part: voted or objected, or read where silence is an answer. Nobody where nobody is asked.
     pub(in crate::world) fn note_turnout(&mut self, stage: &Stage, slot: Slot) -> u32 {
         let standing = &self.standings[slot.idx()];

@@ -9,7 +9,6 @@ use super::World;
 use super::readers::{Act, Marks, NO_RUN, Readers};
 use super::standing::{Slot, Standing};
 use crate::event::Event;
-use crate::scenario::Scenario;
 use folkmoot_base::rules::route::{self, Ending, Judge, Stage, Step};
 use folkmoot_base::rules::{Asks, Count, Facts, GroupFacts, Side};
 use folkmoot_base::units::{BodyId, GroupId, PartyId, Ticks, Weight};
@@ -213,13 +212,13 @@ impl Frame<'_> {
     }
 }
 
-impl World {
+impl World<'_> {
     /// Tells who was decisive in a stage that ends like this, then who could have been.
-    pub(in crate::world) fn note_who_counted(&mut self, scenario: &Scenario, stage: &Stage, slot: Slot, ending: Ending) {
+    pub(in crate::world) fn note_who_counted(&mut self, stage: &Stage, slot: Slot, ending: Ending) {
         let standing = &self.standings[slot.idx()];
         let Some(body) = self.seats.row(standing.row).body else { return };
         let at = standing.proposal.idx();
-        let route = &scenario.kinds[self.kind_of(standing.proposal).idx()].route;
+        let route = &self.scenario.kinds[self.kind_of(standing.proposal).idx()].route;
         let fate = |ending| {
             let (cost, revisions) = (self.proposals.cost[at], self.proposals.revisions[at]);
             match route::advance(route, standing.stage, ending, cost, revisions) {
@@ -237,7 +236,7 @@ impl World {
         self.tallies.clear();
         let row = self.seats.row(standing.row);
         self.tallies.extend(self.seats.runs(body).iter().map(|run| Tally::of(standing, run.up_to(row.seats))));
-        self.note_decisive(scenario, &frame, slot);
+        self.note_decisive(&frame, slot);
         self.note_who_could_turn(&frame, slot, body);
     }
 
@@ -272,7 +271,7 @@ impl World {
 
     /// Tells for whom the stage would have led elsewhere if they had not acted: each member, each group, the adversary's
     /// insiders.
-    fn note_decisive(&mut self, scenario: &Scenario, frame: &Frame, slot: Slot) {
+    fn note_decisive(&mut self, frame: &Frame, slot: Slot) {
         let World { standings, parties, events, without, proposals, tallies, .. } = self;
         let standing = &standings[slot.idx()];
         let (proposal, readers) = (standing.proposal, &standing.readers);
@@ -291,7 +290,7 @@ impl World {
             };
             let mut tried = Tried::NOTHING;
             if tried.may_any_turn(standing, tally, &Act::ALL[1..], &mut turns) {
-                for p in scenario.groups[group.idx()].parties().filter(|p| readers.act[*p] != Act::None) {
+                for p in self.scenario.groups[group.idx()].parties().filter(|p| readers.act[*p] != Act::None) {
                     if tried.turns(readers.act[p], standing.carries(p).weight, || turns(p)) {
                         events.push(Event::Decisive(PartyId::at(p), proposal));
                     }
@@ -301,7 +300,7 @@ impl World {
             events.extend(together);
         }
         let was_bought = |p: &usize| parties.bought[*p] && readers.act[*p] != Act::None;
-        if scenario.organisation.adversary.is_some() && (0..readers.act.len()).any(|p| was_bought(&p)) {
+        if self.scenario.organisation.adversary.is_some() && (0..readers.act.len()).any(|p| was_bought(&p)) {
             without.start(standing);
             for p in (0..readers.act.len()).filter(was_bought) {
                 without.drop(standing, p, readers.run_of[parties.group[p].idx()]);
@@ -318,6 +317,7 @@ impl World {
 mod tests {
     use super::super::standing::Carried;
     use super::*;
+    use crate::scenario::Scenario;
     use folkmoot_base::units::ProposalId;
 
     #[test]

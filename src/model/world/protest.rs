@@ -3,19 +3,19 @@
 use super::mood::Reason;
 use super::{Notice, World};
 use crate::event::Event;
-use crate::scenario::{Protest, Scenario};
+use crate::scenario::Protest;
 use folkmoot_base::rules::dual_governance::WHOLE;
 use folkmoot_base::rules::dual_governance::machine::State;
 use folkmoot_base::rules::weight::Totals;
 use folkmoot_base::units::{PartyId, Ratio, Tick, Ticks, Weight};
 
-impl World {
+impl World<'_> {
     /// The morning: the machine looks at how much protests. Once a rage quit begins, those who protest are on their way out.
-    pub(crate) fn step_protest(&mut self, scenario: &Scenario) {
-        let (Some(protest), Some(mut machine)) = (scenario.organisation.protest, self.protest) else { return };
+    pub(crate) fn step_protest(&mut self) {
+        let (Some(protest), Some(mut machine)) = (self.scenario.organisation.protest, self.protest) else { return };
         let before = machine.state();
         let all_out = before == State::RageQuit && self.now >= self.rage_quit_ends;
-        machine.step(self.now.0.into(), self.support(&protest, scenario.per_hundredth), all_out);
+        machine.step(self.now.0.into(), self.support(&protest, self.scenario.per_hundredth), all_out);
         self.protest = Some(machine);
         if machine.state() == before {
             return;
@@ -25,7 +25,7 @@ impl World {
             self.rage_quit_ends = self.now + protest.rage_quit;
             let delay = machine.withdraw_delay().and_then(|delay| u32::try_from(delay).ok()).map_or(Ticks(u32::MAX), Ticks);
             self.send_off(delay);
-            self.set_aside(scenario);
+            self.set_aside();
         }
     }
 

@@ -1,16 +1,15 @@
 //! Stages that do not take everything at once: so many at a time, or one in each period. What waits keeps its order.
 
 use super::World;
-use crate::scenario::Scenario;
 use folkmoot_base::rules::tally::moloch;
 use folkmoot_base::units::{StageId, Tick};
 
-impl World {
+impl World<'_> {
     /// Whether a proposal that is due may enter its stage now. One that is given a later period waits for that.
-    pub(in crate::world) fn may_enter(&mut self, scenario: &Scenario, opening: usize) -> bool {
+    pub(in crate::world) fn may_enter(&mut self, opening: usize) -> bool {
         let asked = self.openings[opening];
         let kind = self.kind_of(asked.proposal);
-        let stage = &scenario.kinds[kind.idx()].route[asked.stage.idx()];
+        let stage = &self.scenario.kinds[kind.idx()].route[asked.stage.idx()];
         if let Some(period) = stage.one_per.filter(|_| !asked.paced) {
             // Periods are counted for a stage of a kind, whoever proposes.
             let row = self.row_of_kind(asked.proposal, asked.stage);

@@ -89,9 +89,9 @@ impl Minds<'_> {
     }
 }
 
-impl World {
+impl World<'_> {
     /// Lays a proposal before the members of a run who may act: whoever has read it acts today, the others find it on their desk.
-    pub(in crate::world) fn lay_before(&mut self, scenario: &Scenario, slot: Slot, group: usize, range: Range<usize>) {
+    pub(in crate::world) fn lay_before(&mut self, slot: Slot, group: usize, range: Range<usize>) {
         let World { standings, desk, dice, proposals, parties, fresh, .. } = self;
         let standing = &mut standings[slot.idx()];
         let marks = &standing.readers.marks[range.clone()];
@@ -104,11 +104,11 @@ impl World {
         if !have(Marks::MAY_ACT, Marks::READ) {
             return;
         }
-        let minds = Minds { scenario, dice, parties, proposals };
+        let minds = Minds { scenario: self.scenario, dice, parties, proposals };
         minds.draw(standing, group, &mut desk.calendar.bench);
         let need = proposals.need[standing.proposal.idx()];
-        if scenario.groups[group].alone {
-            self.lay_before_loners(scenario, slot, group, range);
+        if self.scenario.groups[group].alone {
+            self.lay_before_loners(slot, group, range);
         } else {
             let paper = Paper { slot, proposal: standing.proposal, salience: standing.salience };
             for p in range {
@@ -121,14 +121,14 @@ impl World {
     }
 
     /// Nobody reads for this stage any more from `morning` on, nor acts in it.
-    pub(in crate::world) fn stop_reading(&mut self, scenario: &Scenario, slot: Slot, morning: Tick) {
+    pub(in crate::world) fn stop_reading(&mut self, slot: Slot, morning: Tick) {
         let World { seats, standings, desk, .. } = self;
         let standing = &mut standings[slot.idx()];
         let Some(body) = standing.audience else { return };
         standing.stopped = morning;
         for run in seats.runs(body) {
             let range = run.parties();
-            if !scenario.groups[run.group].alone {
+            if !self.scenario.groups[run.group].alone {
                 range.clone().for_each(|p| standing.readers.take_off(desk, PartyId::at(p), slot));
             }
             standing.readers.marks[range].iter_mut().for_each(|marks| marks.clear(Marks::MAY_ACT));
@@ -136,7 +136,8 @@ impl World {
     }
 
     /// An objection, or what somebody tells of it, makes a proposal conspicuous to those who have not read it.
-    pub(in crate::world) fn raise_alarm(&mut self, scenario: &Scenario, slot: Slot) {
+    pub(in crate::world) fn raise_alarm(&mut self, slot: Slot) {
+        let scenario = self.scenario;
         let standing = &self.standings[slot.idx()];
         let Some(body) = standing.audience else { return };
         if standing.salience > 1.0 || scenario.value.alarm.0 <= 1.0 {
@@ -147,7 +148,7 @@ impl World {
             let run = &self.seats.runs(body)[at];
             let (group, range) = (run.group, run.parties());
             if scenario.groups[group].alone {
-                self.rouse_loners(scenario, slot, group, range);
+                self.rouse_loners(slot, group, range);
                 continue;
             }
             let World { standings, desk, .. } = self;
@@ -163,9 +164,9 @@ impl World {
     }
 
     /// Reading of the day, outside meetings.
-    pub(crate) fn read(&mut self, scenario: &Scenario) {
+    pub(crate) fn read(&mut self) {
         let World { desk, standings, fresh, events, dice, parties, proposals, .. } = self;
-        let minds = Minds { scenario, dice, parties, proposals };
+        let minds = Minds { scenario: self.scenario, dice, parties, proposals };
         desk.read(|party, slot| {
             let standing = &mut standings[slot.idx()];
             standing.readers.marks[party.idx()].clear(Marks::QUEUED);

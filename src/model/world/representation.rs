@@ -54,16 +54,16 @@ fn draw(trusted: &mut Vec<Option<PartyId>>, group: &Group, trust: Option<(f64, &
     }));
 }
 
-impl World {
+impl World<'_> {
     /// Counts again where somebody who was spoken for may have left.
-    pub(in crate::world) fn recount(&mut self, scenario: &Scenario) {
+    pub(in crate::world) fn recount(&mut self) {
         for at in 0..self.open.len() {
             let slot = self.open[at];
             let standing = &self.standings[slot.idx()];
             if !standing.live || standing.carried.is_empty() {
                 continue;
             }
-            if let Some(rule) = self.stage(scenario, slot).mechanism.delegation() {
+            if let Some(rule) = self.stage(slot).mechanism.delegation() {
                 self.count_with_delegates(rule, slot);
             }
         }

@@ -1,23 +1,23 @@
 //! Reputation: who delivers earns it, and it fades. Where a scenario has none nothing here does anything.
 
 use super::World;
-use crate::scenario::Scenario;
 use folkmoot_base::rules::reputation::Earner;
 use folkmoot_base::units::{CellId, Money, ProposalId, Weight};
 
-impl World {
+impl World<'_> {
     /// What fades today.
-    pub(crate) fn fade_reputation(&mut self, scenario: &Scenario) {
-        let Some(rule) = scenario.organisation.reputation else { return };
+    pub(crate) fn fade_reputation(&mut self) {
+        let Some(rule) = self.scenario.organisation.reputation else { return };
         if self.now.0 == 0 || !self.now.0.is_multiple_of(rule.every.0.max(1)) {
             return;
         }
         self.parties.reputation.iter_mut().for_each(|points| *points = rule.faded(*points));
-        self.seats.lay_out(scenario, &self.parties);
+        self.seats.lay_out(self.scenario, &self.parties);
     }
 
     /// The work on a proposal is done: whoever did it is thought more of.
-    pub(in crate::world) fn earn_reputation(&mut self, scenario: &Scenario, proposal: ProposalId, cell: CellId) {
+    pub(in crate::world) fn earn_reputation(&mut self, proposal: ProposalId, cell: CellId) {
+        let scenario = self.scenario;
         let Some(rule) = scenario.organisation.reputation else { return };
         let reference = Money((scenario.value.size_one() * Money::MAJOR as f64) as u64);
         let points = rule.earned(self.proposals.cost[proposal.idx()], reference);

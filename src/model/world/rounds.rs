@@ -35,15 +35,15 @@ impl Rounds {
     }
 }
 
-impl World {
+impl World<'_> {
     /// Decides the rounds that end this morning: each stage of each kind of decision is a round of its own. Whether a proposal is
     /// chosen is told to its rule, which has its word on it like any other.
-    pub(in crate::world) fn close_rounds(&mut self, scenario: &Scenario) {
+    pub(in crate::world) fn close_rounds(&mut self) {
         let Some(mut rounds) = self.rounds.take() else { return };
         if std::mem::replace(&mut rounds.promised_at, self.now) != self.now {
             rounds.promised = Money(0);
         }
-        for (kind, of) in scenario.kinds.iter().enumerate() {
+        for (kind, of) in self.scenario.kinds.iter().enumerate() {
             for (stage, rule) in (0_u8..).zip(&of.route) {
                 if let Mechanism::Round(rule) = &rule.mechanism {
                     if self.gather(rule, (kind, stage), &mut rounds.waiting) {

@@ -5,7 +5,6 @@ use super::readers::{Act, Marks};
 use super::reading::Minds;
 use super::standing::Slot;
 use crate::event::Event;
-use crate::scenario::Scenario;
 use folkmoot_base::rules::optimistic::Ground;
 use folkmoot_base::rules::route::{Judge, Stage};
 use folkmoot_base::rules::{Asks, objection};
@@ -33,9 +32,9 @@ pub struct Hearing {
     pub(in crate::world) n_judges: usize,
 }
 
-impl World {
+impl World<'_> {
     /// Judges have spoken: a tie lets the objection stand.
-    pub(in crate::world) fn rule(&mut self, scenario: &Scenario, objection: usize, upheld: u32, struck: u32) {
+    pub(in crate::world) fn rule(&mut self, objection: usize, upheld: u32, struck: u32) {
         let Objection { slot, party, .. } = self.objections[objection];
         let standing = &mut self.standings[slot.idx()];
         let weight = standing.readers.weight[party.idx()];
@@ -46,7 +45,7 @@ impl World {
         self.release_bonds(slot, Some(party), stands);
         if stands {
             self.let_stand(slot, party);
-        } else if self.stage(scenario, slot).mechanism.asks() == Asks::Consent {
+        } else if self.stage(slot).mechanism.asks() == Asks::Consent {
             // Whoever is not heard has spoken all the same: nothing of it stands in the way.
             let standing = &mut self.standings[slot.idx()];
             standing.readers.act[party.idx()] = Act::Yes;
@@ -68,7 +67,6 @@ impl World {
     /// Files an objection: struck at once if its grounds are not on the list, else judged or standing.
     pub(in crate::world) fn file_objection(
         &mut self,
-        scenario: &Scenario,
         stage: &Stage,
         (party, slot): (PartyId, Slot),
         ground: Ground,
@@ -88,8 +86,8 @@ impl World {
             Judge::OtherMembers => self.seats.row(row).body.expect("objections come from a body"),
             Judge::Body(body) => body,
         };
-        let at_meeting = stage.judging.is_none() && scenario.bodies[judges.idx()].meets.is_some();
-        let due = if at_meeting { Tick::NEVER } else { self.now + stage.judging.unwrap_or(scenario.judging) };
+        let at_meeting = stage.judging.is_none() && self.scenario.bodies[judges.idx()].meets.is_some();
+        let due = if at_meeting { Tick::NEVER } else { self.now + stage.judging.unwrap_or(self.scenario.judging) };
         let standing = &mut self.standings[slot.idx()];
         standing.readers.act[party.idx()] = Act::Judged;
         standing.pending.add(standing.readers.weight[party.idx()]);
@@ -124,40 +122,40 @@ impl World {
     }
 
     /// Calls the judges of objections whose time has come outside meetings.
-    pub(crate) fn call_judges(&mut self, scenario: &Scenario) {
+    pub(crate) fn call_judges(&mut self) {
         for objection in 0..self.objections.len() {
             if self.objections[objection].due <= self.now {
                 let judges = self.objections[objection].judges;
                 let first = self.judges.len();
                 // On a panel that was drawn for it only those who were drawn judge.
                 let slot = self.objections[objection].slot;
-                let drawn = scenario.bodies[judges.idx()].drawn.is_some();
+                let drawn = self.scenario.bodies[judges.idx()].drawn.is_some();
                 let sits = |party: PartyId| !drawn || self.standings[slot.idx()].seats(party);
                 for party in self.seats.members(judges).filter(|party| self.parties.active[party.idx()] && sits(*party)) {
                     self.judges.push(party);
                 }
-                self.swear_in(scenario, objection, first);
+                self.swear_in(objection, first);
             }
         }
     }
 
     /// Puts objections that wait for this body before its meeting. Each takes a slot.
-    pub(in crate::world) fn hear_objections(&mut self, scenario: &Scenario, body: BodyId, slots: &mut u32) {
+    pub(in crate::world) fn hear_objections(&mut self, body: BodyId, slots: &mut u32) {
         for objection in 0..self.objections.len() {
             let waits = self.objections[objection].due == Tick::NEVER && self.objections[objection].judges == body;
             if waits && *slots > 0 {
                 *slots -= 1;
                 let first = self.judges.len();
                 self.judges.extend_from_slice(&self.hall.present);
-                self.swear_in(scenario, objection, first);
+                self.swear_in(objection, first);
             }
         }
     }
 
     /// Keeps those who may judge: nobody who objected to the proposal, nor its proposer. They read what they judge.
-    fn swear_in(&mut self, scenario: &Scenario, objection: usize, first: usize) {
+    fn swear_in(&mut self, objection: usize, first: usize) {
         let World { objections, standings, proposals, judges, desk, hearings, fresh, events, dice, parties, .. } = self;
-        let minds = Minds { scenario, dice, parties, proposals };
+        let minds = Minds { scenario: self.scenario, dice, parties, proposals };
         let slot = objections[objection].slot;
         let standing = &mut standings[slot.idx()];
         let id = standing.proposal;

@@ -4,13 +4,12 @@
 use super::World;
 use super::readers::{Act, Marks, Readers};
 use super::standing::Slot;
-use crate::scenario::Scenario;
 use folkmoot_base::rules::Asks;
 use folkmoot_base::units::{BodyId, PartyId, Ticks};
 
-impl World {
+impl World<'_> {
     /// Where a stage ends tomorrow: asks those who have voted once more if ballots may be replaced, and lays out what is chosen from.
-    pub(crate) fn ask_again(&mut self, scenario: &Scenario) {
+    pub(crate) fn ask_again(&mut self) {
         let tomorrow = self.now + Ticks(1);
         for at in 0..self.open.len() {
             let slot = self.open[at];
@@ -20,7 +19,7 @@ impl World {
                 continue;
             }
             let (opened, closes, audience, row) = (standing.opened, standing.closes, standing.audience, standing.row);
-            let mechanism = &self.stage(scenario, slot).mechanism;
+            let mechanism = &self.stage(slot).mechanism;
             if is_doubted && matches!(mechanism.asks(), Asks::Objection | Asks::Nothing) {
                 // Whoever let a proposal pass in silence may still object, and fears what is pending the more.
                 let let_pass = |marks: Marks, _| marks.only(Marks::READ | Marks::SEATED, Marks::MAY_ACT | Marks::OBJECTED);

@@ -6,7 +6,6 @@ use super::readers::Act;
 use super::standing::{Slot, Standing};
 use super::{Opening, World};
 use crate::event::{Event, Outcome};
-use crate::scenario::Scenario;
 use folkmoot_base::rules::route::{self, Ending, Stage, Step};
 use folkmoot_base::rules::{Asks, Facts, GroupFacts, Mechanism, Memory, Setting};
 use folkmoot_base::units::{ProposalId, SourceId, StageId, Tick, Ticks};
@@ -14,19 +13,19 @@ use folkmoot_base::units::{ProposalId, SourceId, StageId, Tick, Ticks};
 /// What a revision leaves of a proposal's course step on each axis.
 const CONCESSION: f64 = 0.5;
 
-impl World {
+impl<'s> World<'s> {
     /// The morning: stages whose clock has run out are judged, stages that are due open, until nothing is left to do.
-    pub(crate) fn ring(&mut self, scenario: &Scenario) {
+    pub(crate) fn ring(&mut self) {
         loop {
-            let opened = self.open_due(scenario);
-            self.close_rounds(scenario);
+            let opened = self.open_due();
+            self.close_rounds();
             let mut ended = false;
             for at in 0..self.open.len() {
                 let slot = self.open[at];
                 let standing = &self.standings[slot.idx()];
                 if standing.live && standing.closes <= self.now {
-                    self.shut(scenario, slot);
-                    self.judge(scenario, slot, self.now);
+                    self.shut(slot);
+                    self.judge(slot, self.now);
                     ended |= !self.standings[slot.idx()].live;
                 }
             }
@@ -37,44 +36,44 @@ impl World {
     }
 
     /// The evening: stages in which somebody did something today are judged; what follows from it opens tomorrow.
-    pub(crate) fn judge_touched(&mut self, scenario: &Scenario) {
+    pub(crate) fn judge_touched(&mut self) {
         self.let_pass();
         self.close_hearings();
         for at in 0..self.open.len() {
             let slot = self.open[at];
             let standing = &mut self.standings[slot.idx()];
             if standing.live && std::mem::take(&mut standing.touched) {
-                let Stage { mechanism, lapses_after, .. } = self.stage(scenario, slot);
+                let Stage { mechanism, lapses_after, .. } = self.stage(slot);
                 if let Mechanism::Dispute(rule) = mechanism {
                     self.answer((rule, *lapses_after), slot);
                 }
-                self.judge(scenario, slot, self.now + Ticks(1));
+                self.judge(slot, self.now + Ticks(1));
             }
         }
     }
 
     /// The stage of the route that a standing is in.
-    pub(in crate::world) fn stage<'s>(&self, scenario: &'s Scenario, slot: Slot) -> &'s Stage {
+    pub(in crate::world) fn stage(&self, slot: Slot) -> &'s Stage {
         let Standing { proposal, stage, .. } = self.standings[slot.idx()];
-        &scenario.kinds[self.kind_of(proposal).idx()].route[stage.idx()]
+        &self.scenario.kinds[self.kind_of(proposal).idx()].route[stage.idx()]
     }
 
     /// The clock has run out: nobody reads for this stage any more. The closing moment does not count.
-    fn shut(&mut self, scenario: &Scenario, slot: Slot) {
-        if self.standings[slot.idx()].stopped < Tick::NEVER || self.stage(scenario, slot).mechanism.clock().is_none() {
+    fn shut(&mut self, slot: Slot) {
+        if self.standings[slot.idx()].stopped < Tick::NEVER || self.stage(slot).mechanism.clock().is_none() {
             return;
         }
         // A window of no length closes on the morning it opened: whoever was asked then is not asked twice by the next stage.
         self.fresh.retain(|(_, asked)| *asked != slot);
-        self.close_books(scenario, slot, self.now);
+        self.close_books(slot, self.now);
     }
 
     /// Takes a proposal off all desks and agendas; what readers have done so far is kept.
-    pub(in crate::world) fn close_books(&mut self, scenario: &Scenario, slot: Slot, morning: Tick) {
+    pub(in crate::world) fn close_books(&mut self, slot: Slot, morning: Tick) {
         if self.standings[slot.idx()].stopped < Tick::NEVER {
             return;
         }
-        self.stop_reading(scenario, slot, morning);
+        self.stop_reading(slot, morning);
         if let Some(body) = self.seats.row(self.standings[slot.idx()].row).body {
             let agenda = &mut self.hall.agenda[body.idx()];
             if let Some(at) = agenda.iter().position(|waiting| *waiting == slot) {
@@ -84,8 +83,8 @@ impl World {
     }
 
     /// Asks the rule, and ends the stage if it has an answer. Stages that follow open at `next`.
-    fn judge(&mut self, scenario: &Scenario, slot: Slot, next: Tick) {
-        let stage = self.stage(scenario, slot);
+    fn judge(&mut self, slot: Slot, next: Tick) {
+        let stage = self.stage(slot);
         if let Some(rule) = stage.mechanism.delegation() {
             self.count_with_delegates(rule, slot);
         }
@@ -100,7 +99,7 @@ impl World {
         let (ending, memory) = (stage.ending(&facts), facts.memory);
         self.keep_in_mind(stage, slot, memory);
         if let Some(ending) = ending {
-            self.end_stage(scenario, slot, ending, next);
+            self.end_stage(slot, ending, next);
         }
     }
 
@@ -140,13 +139,13 @@ impl World {
         standing.only_no_from = stage.mechanism.takes_only_no_from(memory).map_or(Tick::NEVER, |from| standing.opened + from);
     }
 
-    fn end_stage(&mut self, scenario: &Scenario, slot: Slot, ending: Ending, next: Tick) {
-        self.close_books(scenario, slot, next);
+    fn end_stage(&mut self, slot: Slot, ending: Ending, next: Tick) {
+        self.close_books(slot, next);
         self.objections.retain(|objection| objection.slot != slot);
         // Bonds of objections that nobody ruled on are paid back.
         self.release_bonds(slot, None, true);
-        let stage = self.stage(scenario, slot);
-        self.note_who_counted(scenario, stage, slot, ending);
+        let stage = self.stage(slot);
+        self.note_who_counted(stage, slot, ending);
         let part = self.note_turnout(stage, slot);
         self.standings[slot.idx()].took_part = part;
         let Standing { proposal, stage: stage_id, row: row_idx, count, objections, electorate, .. } = self.standings[slot.idx()];
@@ -165,36 +164,36 @@ impl World {
         self.learn_turnout(stage, slot);
         self.events.push(Event::StageEnded(proposal, stage_id, ending));
         let at = proposal.idx();
-        let source = &scenario.sources[self.proposals.source[at].idx()];
+        let source = &self.scenario.sources[self.proposals.source[at].idx()];
         let is_asked = stage.mechanism.asks() != Asks::Nothing;
         if let Some(body) = self.standings[slot.idx()].audience.filter(|_| is_asked && ending == Ending::Pass) {
-            self.note_passage(scenario, slot, body, stage.at_meeting);
+            self.note_passage(slot, body, stage.at_meeting);
         }
         let is_own = !is_asked || self.seats.row(row_idx).body.is_none_or(|body| body == source.body);
         self.proposals.local[at] &= is_own;
         if let Some(cell) = source.cell().filter(|_| !is_own && part > 0) {
-            self.hold_to_purpose(scenario, cell);
+            self.hold_to_purpose(cell);
         }
         if let Some(takes) = appeal {
-            self.settle_loners(scenario, slot);
+            self.settle_loners(slot);
             self.openings.push(Opening { at: next + takes, proposal, stage: stage_id, paced: true });
             return;
         }
-        self.go_on(scenario, slot, (stage_id, ending), next);
+        self.go_on(slot, (stage_id, ending), next);
     }
 
     /// Where the proposal goes from the stage that has ended.
-    fn go_on(&mut self, scenario: &Scenario, slot: Slot, (stage_id, ending): (StageId, Ending), next: Tick) {
+    fn go_on(&mut self, slot: Slot, (stage_id, ending): (StageId, Ending), next: Tick) {
         let proposal = self.standings[slot.idx()].proposal;
         let at = proposal.idx();
-        let source = &scenario.sources[self.proposals.source[at].idx()];
-        let route = &scenario.kinds[source.kind.idx()].route;
+        let source = &self.scenario.sources[self.proposals.source[at].idx()];
+        let route = &self.scenario.kinds[source.kind.idx()].route;
         let step = route::advance(route, stage_id, ending, self.proposals.cost[at], self.proposals.revisions[at]);
         if matches!(step, Step::Enter(_) | Step::Escalate(_) | Step::Revise(..)) {
-            self.settle_loners(scenario, slot);
+            self.settle_loners(slot);
         }
         if !matches!(step, Step::Escalate(_)) {
-            self.settle_stakes(scenario, proposal, Some(stage_id), ending == Ending::Pass);
+            self.settle_stakes(proposal, Some(stage_id), ending == Ending::Pass);
         }
         match step {
             Step::Enter(stage) => self.openings.push(Opening { at: next, proposal, stage, paced: false }),
@@ -209,16 +208,16 @@ impl World {
                 self.openings.push(Opening { at: next + takes, proposal, stage, paced: false });
             }
             Step::Passed => self.accepted.push(proposal),
-            Step::Rejected => self.decide(scenario, proposal, Outcome::Rejected),
-            Step::Lapsed => self.decide(scenario, proposal, Outcome::Lapsed),
-            Step::Withdrawn => self.decide(scenario, proposal, Outcome::Withdrawn),
+            Step::Rejected => self.decide(proposal, Outcome::Rejected),
+            Step::Lapsed => self.decide(proposal, Outcome::Lapsed),
+            Step::Withdrawn => self.decide(proposal, Outcome::Withdrawn),
         }
     }
 
     /// The row that stands for a stage of a proposal's kind, whoever proposes.
     pub(in crate::world) fn row_of_kind(&self, proposal: ProposalId, stage: StageId) -> usize {
         let kind = self.kind_of(proposal);
-        let first = self.kind_of_source.iter().position(|other| *other == kind).expect("some source proposes this kind");
+        let first = self.scenario.sources.iter().position(|source| source.kind == kind).expect("some source proposes this kind");
         self.seats.row_of(SourceId::at(first), stage)
     }
 }

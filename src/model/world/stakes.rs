@@ -12,7 +12,6 @@ use super::readers::Act;
 use super::standing::{Slot, Standing};
 use crate::event::Event;
 use crate::reuse::emptied;
-use crate::scenario::Scenario;
 use folkmoot_base::rules::dispute::bonds::Answer;
 use folkmoot_base::rules::{Dispute, Mechanism};
 use folkmoot_base::units::{Money, PartyId, ProposalId, StageId, Ticks};
@@ -76,7 +75,7 @@ impl Stakes {
     }
 }
 
-impl World {
+impl World<'_> {
     /// Stakes money; `false`, and nothing done, if the purse does not hold it.
     pub(in crate::world) fn stake(&mut self, slot: Slot, party: PartyId, amount: Money, on: On) -> bool {
         let Standing { proposal, stage, .. } = self.standings[slot.idx()];
@@ -121,13 +120,7 @@ impl World {
     /// Pays out what is staked on claims about a proposal; what the rule does not pay is lost.
     ///
     /// * `stage`: of this stage only; `None` for all.
-    pub(in crate::world) fn settle_stakes(
-        &mut self,
-        scenario: &Scenario,
-        proposal: ProposalId,
-        stage: Option<StageId>,
-        is_right: bool,
-    ) {
+    pub(in crate::world) fn settle_stakes(&mut self, proposal: ProposalId, stage: Option<StageId>, is_right: bool) {
         let asked = |stake: &Stake| stake.proposal == proposal && stage.is_none_or(|stage| stake.stage == stage);
         while let Some(stage) = self.stakes.held.iter().find(|stake| asked(stake)).map(|stake| stake.stage) {
             let kind = self.kind_of(proposal);
@@ -145,7 +138,7 @@ impl World {
             let money = |units: u128| Money(u64::try_from(units).expect("no more than was staked"));
             let staked: Money = history.iter().map(|entry| money(entry.bond)).sum();
             let mut paid = Money(0);
-            if let Mechanism::Dispute(rule) = &scenario.kinds[kind.idx()].route[stage.idx()].mechanism {
+            if let Mechanism::Dispute(rule) = &self.scenario.kinds[kind.idx()].route[stage.idx()].mechanism {
                 rule.settle(history, is_right, |who, amount| {
                     let amount = money(amount);
                     parties.fill_purse(PartyId(who), amount);

@@ -88,18 +88,18 @@ impl Idea {
     }
 }
 
-impl World {
+impl World<'_> {
     /// Sets every stream to its first idea.
-    pub(in crate::world) fn restart_arrivals(&mut self, scenario: &Scenario) {
-        for source in &scenario.sources {
+    pub(in crate::world) fn restart_arrivals(&mut self) {
+        for source in &self.scenario.sources {
             let mut dice = IdeaDice::of(&self.dice, source.key);
-            let at = dice.gap(scenario, source, 0);
+            let at = dice.gap(self.scenario, source, 0);
             self.arrivals.push(Arrivals { dice, number: 0, at, met: (0, 0) });
         }
     }
 
     /// The source's next idea if it comes in this tick.
-    pub(crate) fn next_idea(&mut self, scenario: &Scenario, source: SourceId) -> Option<Idea> {
+    pub(crate) fn next_idea(&mut self, source: SourceId) -> Option<Idea> {
         loop {
             let Arrivals { dice, number: next, at, .. } = &mut self.arrivals[source.idx()];
             if *at >= f64::from(self.now.0 + 1) {
@@ -107,15 +107,16 @@ impl World {
             }
             let number = *next;
             *next += 1;
-            *at += dice.gap(scenario, &scenario.sources[source.idx()], *next);
-            if let Some(idea) = self.draw_idea(scenario, source, number) {
+            *at += dice.gap(self.scenario, &self.scenario.sources[source.idx()], *next);
+            if let Some(idea) = self.draw_idea(source, number) {
                 return Some(idea);
             }
         }
     }
 
     /// `None` when nobody is left to have it.
-    fn draw_idea(&mut self, scenario: &Scenario, id: SourceId, number: u32) -> Option<Idea> {
+    fn draw_idea(&mut self, id: SourceId, number: u32) -> Option<Idea> {
+        let scenario = self.scenario;
         let World { seats, parties, teams, ideals, course, arrivals, .. } = self;
         let source = &scenario.sources[id.idx()];
         let mut draw = |purpose| arrivals[id.idx()].dice.draw(purpose, number);
@@ -164,7 +165,8 @@ impl World {
     ///
     /// * `diverted`: part of its cost that would go where it should not.
     /// * `adversary`: whether the adversary chose it.
-    pub(crate) fn submit(&mut self, scenario: &Scenario, idea: &Idea, diverted: Money, adversary: bool) {
+    pub(crate) fn submit(&mut self, idea: &Idea, diverted: Money, adversary: bool) {
+        let scenario = self.scenario;
         let proposal = ProposalId::at(self.proposals.count());
         let source = &scenario.sources[idea.source.idx()];
         let ahead = distance_squared(&moved(&self.course, &idea.step), &self.purpose);
@@ -173,7 +175,7 @@ impl World {
         let hollow = if diverted > Money(0) { diverted.major() / idea.cost.major() } else { 0.0 };
         let (merit, loss) = (idea.merit * (1.0 - hollow), scenario.value.diversion_loss.0 * hollow);
         let worth = if diverted > Money(0) { -loss.max(f64::MIN_POSITIVE) } else { merit + course_worth };
-        let Welcome { stakes, need, doubt } = self.welcome(scenario, source, idea.cost, idea.proposer);
+        let Welcome { stakes, need, doubt } = self.welcome(source, idea.cost, idea.proposer);
 
         let table = &mut self.proposals;
         table.source.push(idea.source);
@@ -203,10 +205,10 @@ impl World {
         table.decided.push(Tick::NEVER);
         table.completed.push(Tick::NEVER);
 
-        let slot = self.take_slot(scenario, proposal);
+        let slot = self.take_slot(proposal);
         self.proposals.slot.push(slot);
         self.open.push(slot);
-        self.tell_its_own(scenario, slot);
+        self.tell_its_own(slot);
         if let Some(cell) = source.cell() {
             self.teams[cell.idx()].waiting += 1;
         }
@@ -218,9 +220,9 @@ impl World {
     }
 
     /// Whoever brings a proposal forward knows it, and so do the adversary's insiders if it is one of theirs.
-    fn tell_its_own(&mut self, scenario: &Scenario, slot: Slot) {
+    fn tell_its_own(&mut self, slot: Slot) {
         let World { standings, dice, parties, proposals, .. } = self;
-        let minds = Minds { scenario, dice, parties, proposals };
+        let minds = Minds { scenario: self.scenario, dice, parties, proposals };
         let standing = &mut standings[slot.idx()];
         let at = standing.proposal.idx();
         minds.read(standing, proposals.proposer[at]);
@@ -236,12 +238,12 @@ impl World {
         self.free_slots.push(slot);
     }
 
-    fn take_slot(&mut self, scenario: &Scenario, proposal: ProposalId) -> Slot {
+    fn take_slot(&mut self, proposal: ProposalId) -> Slot {
         if let Some(slot) = self.free_slots.pop() {
             self.standings[slot.idx()].restart(proposal);
             return slot;
         }
-        self.standings.push(Standing::new(proposal, Readers::new(scenario)));
+        self.standings.push(Standing::new(proposal, Readers::new(self.scenario)));
         Slot(u32::try_from(self.standings.len() - 1).expect("open proposals are counted in u32"))
     }
 }

@@ -3,7 +3,7 @@
 use super::World;
 use crate::event::Event;
 use crate::reuse::Reuse;
-use crate::scenario::{Budget, Cell, Scenario};
+use crate::scenario::{Budget, Cell};
 use folkmoot_base::math;
 use folkmoot_base::units::{CellId, Money, Point, ProposalId};
 use std::collections::VecDeque;
@@ -75,12 +75,12 @@ impl Team {
     }
 }
 
-impl World {
+impl World<'_> {
     /// Fills the cells' budgets up on the days that the scenario names.
-    pub(crate) fn refill_budgets(&mut self, scenario: &Scenario) {
+    pub(crate) fn refill_budgets(&mut self) {
         let now = self.now.0;
-        let is_due = |budget: &Budget| now.is_multiple_of(budget.every.ticks(scenario.clock).0.max(1));
-        for (idx, cell) in scenario.cells.iter().enumerate() {
+        let is_due = |budget: &Budget| now.is_multiple_of(budget.every.ticks(self.scenario.clock).0.max(1));
+        for (idx, cell) in self.scenario.cells.iter().enumerate() {
             let Some(budget) = cell.budget.filter(is_due) else { continue };
             let id = CellId::at(idx);
             let missing = Money(budget.amount.0.saturating_sub(self.treasury.budget_of(id).0));
@@ -89,15 +89,16 @@ impl World {
     }
 
     /// Divides money among the cells' budgets; dust stays free.
-    pub(in crate::world) fn fill_budgets(&mut self, scenario: &Scenario, amount: Money) {
-        let n = scenario.cells.len().max(1) as u64;
-        for idx in 0..scenario.cells.len() {
+    pub(in crate::world) fn fill_budgets(&mut self, amount: Money) {
+        let n = self.scenario.cells.len().max(1) as u64;
+        for idx in 0..self.scenario.cells.len() {
             self.treasury.budget(CellId::at(idx), Money(amount.0 / n));
         }
     }
 
     /// One tick of work in every cell. What is left of a tick after a package is done goes to the next one.
-    pub(crate) fn work(&mut self, scenario: &Scenario) {
+    pub(crate) fn work(&mut self) {
+        let scenario = self.scenario;
         let days = scenario.clock.days_per_tick();
         for (idx, cell) in scenario.cells.iter().enumerate() {
             let there = scenario.groups[cell.group.idx()].parties().filter(|p| self.parties.active[*p]);
@@ -115,23 +116,23 @@ impl World {
                 left -= package.left;
                 let done = package.proposal;
                 self.teams[idx].queue.pop_front();
-                self.complete(scenario, done, CellId::at(idx));
+                self.complete(done, CellId::at(idx));
             }
             self.teams[idx].unused = left;
         }
     }
 
     /// The work is done: it is paid for, and everybody sees what it was worth.
-    fn complete(&mut self, scenario: &Scenario, proposal: ProposalId, cell: CellId) {
+    fn complete(&mut self, proposal: ProposalId, cell: CellId) {
         let row = proposal.idx();
         self.treasury.spend(self.proposals.cost[row] - self.proposals.diverted[row]);
         self.proposals.completed[row] = self.now;
         for trust in &mut self.trust {
-            *trust += scenario.value.trust_rate.value() * (self.proposals.delivered[row] - *trust);
+            *trust += self.scenario.value.trust_rate.value() * (self.proposals.delivered[row] - *trust);
         }
         self.events.push(Event::Completed(proposal, cell));
         self.forgive(proposal);
-        self.earn_reputation(scenario, proposal, cell);
-        self.take_in_completion(scenario, proposal);
+        self.earn_reputation(proposal, cell);
+        self.take_in_completion(proposal);
     }
 }

@@ -6,7 +6,7 @@ use super::standing::{Slot, Standing};
 use super::submit::Idea;
 use super::vigilance::typical_loss;
 use super::{Hearing, Judging, Objection, Parties, World};
-use crate::scenario::{Group, Scenario};
+use crate::scenario::Group;
 use folkmoot_base::dice::Purpose;
 use folkmoot_base::math;
 use folkmoot_base::rules::optimistic::Ground;
@@ -16,8 +16,7 @@ use folkmoot_base::units::{BodyId, GroupId, PartyId, Point, SourceId, distance_s
 /// The world as agents see it.
 #[derive(Clone, Copy)]
 pub struct View<'w> {
-    world: &'w World,
-    scenario: &'w Scenario,
+    world: &'w World<'w>,
 }
 
 /// What reading a proposal tells a party about its worth. All in units of merit.
@@ -90,8 +89,8 @@ pub struct Sight {
 
 impl<'w> View<'w> {
     /// The view that agents get.
-    pub(crate) fn of(world: &'w World, scenario: &'w Scenario) -> View<'w> {
-        View { world, scenario }
+    pub(crate) fn of(world: &'w World) -> View<'w> {
+        View { world }
     }
 
     /// An open proposal, for those who look at it.
@@ -101,14 +100,14 @@ impl<'w> View<'w> {
         let at = standing.proposal.idx();
         Matter {
             slot,
-            asks: self.world.stage(self.scenario, slot).mechanism.asks(),
+            asks: self.world.stage(slot).mechanism.asks(),
             standing,
             ahead: moved(course, &proposals.step[at]),
             risk: proposals.risk[at],
             merit: proposals.merit[at],
             loss: proposals.loss[at],
             need: proposals.need[at],
-            doubt: (proposals.doubt[at], typical_loss(self.scenario)),
+            doubt: (proposals.doubt[at], typical_loss(self.world.scenario)),
             error: self.errors(proposals.shared_error[at], proposals.need[at]),
             source: proposals.source[at],
             proposer: proposals.proposer[at],
@@ -148,9 +147,9 @@ impl<'w> View<'w> {
     /// A group, for those of its members who look at what a source brings forward.
     #[inline]
     pub fn crowd(&self, group: GroupId, source: SourceId) -> Crowd {
-        let Group { first, tolerance, stake, rho, .. } = self.scenario.groups[group.idx()];
+        let Group { first, tolerance, stake, rho, .. } = self.world.scenario.groups[group.idx()];
         let World { parties, trust, .. } = self.world;
-        let own_benefit = own_benefit(self.scenario, group, source);
+        let own_benefit = own_benefit(self.world.scenario, group, source);
         Crowd { tolerance, stake, rho, own_benefit, leads: parties.leads[first.idx()], trust: trust[group.idx()] }
     }
 
@@ -182,10 +181,10 @@ impl<'w> View<'w> {
 
     /// An idea in front of the party that has it. It expects of its own ideas what ideas are worth, not what is submitted.
     pub fn sight_of_idea(&self, idea: &Idea, crowd: &Crowd) -> Sight {
-        let (expected, _) = self.scenario.sources[idea.source.idx()].merit.moments();
+        let (expected, _) = self.world.scenario.sources[idea.source.idx()].merit.moments();
         let World { parties, dice, .. } = self.world;
         let p = idea.proposer.idx();
-        let group = &self.scenario.groups[parties.group[p].idx()];
+        let group = &self.world.scenario.groups[parties.group[p].idx()];
         let (shared, own) = self.errors(idea.shared_error, 1.0);
         let error = dice.normal(Purpose::Judgement, idea.lineage.0, group.key, group.place_of(idea.proposer).into());
         Sight {
@@ -199,7 +198,7 @@ impl<'w> View<'w> {
     /// What all readers get wrong together, and the share of its own error that each of them keeps: the variance stays the same where
     /// reading takes an item's attention. What draws twice as much is looked at as if it were read twice, which cures no common error.
     fn errors(&self, shared_error: f64, need: f64) -> (f64, f64) {
-        let share = self.scenario.organisation.vigilance.shared_error.value();
+        let share = self.world.scenario.organisation.vigilance.shared_error.value();
         (math::sqrt(share) * shared_error, math::sqrt((1.0 - share) * need))
     }
 
@@ -214,10 +213,10 @@ impl<'w> View<'w> {
     /// Whether a party that sees a theft tells others of it.
     pub fn speaks_up(&self, party: PartyId, matter: &Matter) -> bool {
         let World { dice, parties, proposals, .. } = self.world;
-        let group = &self.scenario.groups[parties.group[party.idx()].idx()];
+        let group = &self.world.scenario.groups[parties.group[party.idx()].idx()];
         let lineage = proposals.lineage[matter.standing.proposal.idx()].0;
         let luck = dice.uniform(Purpose::Candour, lineage, group.key, group.place_of(party).into());
-        luck < self.scenario.organisation.vigilance.candour.value()
+        luck < self.world.scenario.organisation.vigilance.candour.value()
     }
 
     /// What is judged at a hearing, of which proposal, and by whom.
@@ -237,13 +236,13 @@ impl<'w> View<'w> {
     /// Calls `met` with every party, there or not, and its [`View::patience`], in party order.
     #[inline]
     pub fn each_patience(&self, mut met: impl FnMut(PartyId, f64)) {
-        let View { world, scenario } = *self;
+        let world = self.world;
         let n = world.parties.active.len();
         let mut patience = [0.0; 64];
         for first in (0..n).step_by(patience.len()) {
             let some = first..n.min(first + patience.len());
             let patience = &mut patience[..some.len()];
-            world.patience(scenario, some.clone(), patience);
+            world.patience(some.clone(), patience);
             for (p, patience) in some.zip(patience) {
                 met(PartyId::at(p), *patience);
             }
@@ -252,42 +251,42 @@ impl<'w> View<'w> {
 
     /// Whether a party that has given no notice may give it today. Whoever works for the adversary stays where the money is.
     pub fn may_give_notice(&self, party: PartyId) -> bool {
-        let View { world, scenario } = *self;
+        let world = self.world;
         let may = |right: &Exit| right.takes_notice(world.now) && !(right.bound_by_yes && world.has_approved(party));
         let Parties { active, on_notice, bought, .. } = &world.parties;
         let is_there = active[party.idx()] && !on_notice[party.idx()] && !bought[party.idx()];
-        is_there && may(&scenario.organisation.exit)
+        is_there && may(&world.scenario.organisation.exit)
     }
 
     /// Whether a party has given notice and may take it back.
     #[inline]
     pub fn may_take_notice_back(&self, party: PartyId) -> bool {
         let may = |right: &Exit| right.notice.retractable && self.world.notice_of(party).is_some_and(|notice| !notice.bound);
-        !self.world.notices.is_empty() && may(&self.scenario.organisation.exit)
+        !self.world.notices.is_empty() && may(&self.world.scenario.organisation.exit)
     }
 
     /// Parties that may protest, and whether each does. Whoever is on its way out does not.
     pub fn may_protest(&self) -> impl Iterator<Item = (PartyId, bool)> {
-        let members = self.scenario.organisation.protest.into_iter().flat_map(move |protest| self.members(protest.body));
+        let members = self.world.scenario.organisation.protest.into_iter().flat_map(move |protest| self.members(protest.body));
         let free = members.filter(move |party| !self.world.notice_of(*party).is_some_and(|notice| notice.bound));
         free.map(move |party| (party, self.world.parties.protests[party.idx()]))
     }
 
     /// How far above the level at which it leaves a party begins to protest.
     pub fn unease(&self) -> f64 {
-        self.scenario.organisation.protest.map_or(0.0, |protest| protest.margin)
+        self.world.scenario.organisation.protest.map_or(0.0, |protest| protest.margin)
     }
 
     /// How far a party is above the level below which it leaves; negative when it is below.
     pub fn patience(&self, party: PartyId) -> f64 {
         let mut patience = [0.0];
-        self.world.patience(self.scenario, party.idx()..party.idx() + 1, &mut patience);
+        self.world.patience(party.idx()..party.idx() + 1, &mut patience);
         patience[0]
     }
 
     /// How many proposals of a source were stopped and how many accepted, for a proposer who learns from that.
     pub fn acceptance_met(&self, source: SourceId) -> Option<(u32, u32)> {
-        self.scenario.sources[source.idx()].anticipates.then(|| self.world.arrivals[source.idx()].met)
+        self.world.scenario.sources[source.idx()].anticipates.then(|| self.world.arrivals[source.idx()].met)
     }
 
     /// Number of chairs of an elected body, held or not.
@@ -297,19 +296,19 @@ impl<'w> View<'w> {
 
     /// Votes that each elector of a body has.
     pub fn votes_each(&self, body: BodyId) -> u32 {
-        self.scenario.bodies[body.idx()].elected.as_ref().map_or(0, |elected| elected.votes_each())
+        self.world.scenario.bodies[body.idx()].elected.as_ref().map_or(0, |elected| elected.votes_each())
     }
 
     /// Those who elect a body.
     pub fn electors(&self, body: BodyId) -> impl Iterator<Item = PartyId> + 'w {
-        let by = self.scenario.bodies[body.idx()].elected.as_ref().map_or(body, |elected| elected.by);
+        let by = self.world.scenario.bodies[body.idx()].elected.as_ref().map_or(body, |elected| elected.by);
         self.members(by)
     }
 
     /// Those who stand for a seat in a body, each with its chair.
     pub fn candidates(&self, body: BodyId) -> impl Iterator<Item = (usize, PartyId)> + 'w {
-        let View { world, scenario } = *self;
-        let elected = scenario.bodies[body.idx()].elected.as_ref();
+        let world = self.world;
+        let elected = world.scenario.bodies[body.idx()].elected.as_ref();
         let stands =
             move |(seat, party): &(usize, PartyId)| elected.is_some_and(|rule| world.may_stand(rule, body, *seat, *party));
         world.seats.chairs(body).enumerate().filter(stands)
@@ -328,7 +327,7 @@ impl<'w> View<'w> {
 
     /// How clear a ground must be to a judge, units of merit.
     pub fn proof(&self) -> f64 {
-        self.scenario.value.proof.0
+        self.world.scenario.value.proof.0
     }
 
     /// By how much a course that would be `ahead` is nearer to what a party wants; whoever leads gives way to those who pay.

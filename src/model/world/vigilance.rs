@@ -47,15 +47,15 @@ pub(in crate::world) fn typical_loss(scenario: &Scenario) -> f64 {
     TYPICAL * scenario.value.diversion_loss.0
 }
 
-impl World {
+impl World<'_> {
     /// How people meet a request of this party.
-    pub(in crate::world) fn welcome(&self, scenario: &Scenario, source: &Source, cost: Money, proposer: PartyId) -> Welcome {
-        let law = &scenario.organisation.vigilance;
+    pub(in crate::world) fn welcome(&self, source: &Source, cost: Money, proposer: PartyId) -> Welcome {
+        let law = &self.scenario.organisation.vigilance;
         let asks = self.treasury.is_limited() && source.pays != Pays::Nothing;
         let stakes =
             if asks { share_of(cost.major(), self.treasury.at_hand().major()).map_or(1.0, |share| share.min(1.0)) } else { 0.0 };
         let distrust = self.parties.distrust[proposer.idx()];
-        let alarm = scenario.value.alarm.0.max(1.0);
+        let alarm = self.scenario.value.alarm.0.max(1.0);
         let draws = folkmoot_base::math::sqrt(stakes / law.materiality.value()).max(1.0) * (1.0 + (alarm - 1.0) * distrust);
         Welcome { stakes, need: 1.0 / draws, doubt: 1.0 - (1.0 - law.suspicion.value()) * (1.0 - distrust) }
     }
@@ -89,7 +89,8 @@ impl World {
 
     /// A proposal was stopped: its proposer is trusted less the more of those who took part named self-dealing. In a community of accounts
     /// a name is changed too easily for that.
-    pub(in crate::world) fn note_accusations(&mut self, scenario: &Scenario, proposal: ProposalId) {
+    pub(in crate::world) fn note_accusations(&mut self, proposal: ProposalId) {
+        let scenario = self.scenario;
         let at = proposal.idx();
         let Standing { accusers, took_part, .. } = self.standings[self.proposals.slot[at].idx()];
         let body = scenario.sources[self.proposals.source[at].idx()].body;
@@ -101,11 +102,11 @@ impl World {
 
     /// Diverted money is noticed: its proposer is not trusted any more, and everybody but the insiders feels what was taken, less what it
     /// has feared already.
-    pub(in crate::world) fn take_in_discovery(&mut self, scenario: &Scenario, proposal: ProposalId) {
-        let law = &scenario.organisation.vigilance;
+    pub(in crate::world) fn take_in_discovery(&mut self, proposal: ProposalId) {
+        let law = &self.scenario.organisation.vigilance;
         let taken = self.taken(proposal.idx());
         self.distrust(self.proposals.proposer[proposal.idx()], law.reaction.0 * (taken / law.materiality.value()).min(1.0));
-        let felt = law.reaction.0 * scenario.value.diversion_loss.0 * taken;
+        let felt = law.reaction.0 * self.scenario.value.diversion_loss.0 * taken;
         let Parties { satisfaction, bought, .. } = &mut self.parties;
         satisfaction.iter_mut().zip(bought).filter(|(_, bought)| !**bought).for_each(|(satisfaction, _)| *satisfaction -= felt);
         self.fears.retain(|fear| {
@@ -119,9 +120,9 @@ impl World {
     /// Somebody has read what only time can stop any more, and thinks ill of it.
     ///
     /// * `bad`: how ill, units of merit.
-    pub(in crate::world) fn dread(&mut self, scenario: &Scenario, party: PartyId, slot: Slot, bad: f64) {
+    pub(in crate::world) fn dread(&mut self, party: PartyId, slot: Slot, bad: f64) {
         let proposal = self.standings[slot.idx()].proposal;
-        let felt = scenario.organisation.vigilance.reaction.0 * self.proposals.stakes[proposal.idx()] * bad;
+        let felt = self.scenario.organisation.vigilance.reaction.0 * self.proposals.stakes[proposal.idx()] * bad;
         let place = self.fears.binary_search_by_key(&(proposal, party), |fear| (fear.proposal, fear.party));
         let more = felt - place.map_or(0.0, |before| self.fears[before].felt);
         if more > 0.0 {
@@ -149,23 +150,23 @@ impl World {
     }
 
     /// Somebody tells others that money would go astray: they believe it by half, and look.
-    pub(in crate::world) fn spread(&mut self, scenario: &Scenario, party: PartyId, slot: Slot) {
+    pub(in crate::world) fn spread(&mut self, party: PartyId, slot: Slot) {
         let proposal = self.standings[slot.idx()].proposal;
         let at = proposal.idx();
         if !std::mem::replace(&mut self.proposals.told[at], true) {
             self.proposals.doubt[at] += 0.5 * (1.0 - self.proposals.doubt[at]);
             self.events.push(Event::Warned(party, proposal));
-            self.raise_alarm(scenario, slot);
+            self.raise_alarm(slot);
         }
     }
 
     /// A body has let a proposal pass. Its members hear of it: whoever was not at the meeting reads the minutes.
-    pub(in crate::world) fn note_passage(&mut self, scenario: &Scenario, slot: Slot, body: BodyId, at_meeting: bool) {
-        if scenario.organisation.vigilance.candour.num == 0 {
+    pub(in crate::world) fn note_passage(&mut self, slot: Slot, body: BodyId, at_meeting: bool) {
+        if self.scenario.organisation.vigilance.candour.num == 0 {
             return;
         }
         if at_meeting {
-            self.read_minutes(scenario, slot, body);
+            self.read_minutes(slot, body);
         }
         self.passed.push((slot, body));
     }

@@ -56,19 +56,20 @@ impl Walks {
     }
 }
 
-impl World {
+impl World<'_> {
     /// Somebody outside a cell had a say on its work: it comes part of the way back to the purpose, as those see it who lead.
     ///
     /// Oversight holds cells to the purpose, not the calendar: where nobody looks they drift as far as chance takes them.
-    pub(in crate::world) fn hold_to_purpose(&mut self, scenario: &Scenario, cell: CellId) {
+    pub(in crate::world) fn hold_to_purpose(&mut self, cell: CellId) {
         let goal = self.lean.of(&self.purpose);
         for (at, goal) in self.teams[cell.idx()].position.iter_mut().zip(goal) {
-            *at += scenario.cells[cell.idx()].pull_back * (goal - *at);
+            *at += self.scenario.cells[cell.idx()].pull_back * (goal - *at);
         }
     }
 
     /// One tick of every walk.
-    pub(crate) fn drift(&mut self, scenario: &Scenario) {
+    pub(crate) fn drift(&mut self) {
+        let scenario = self.scenario;
         let root = math::sqrt(scenario.clock.days_per_tick());
         let World { walks, purpose, teams, now, .. } = self;
         for (axis, walk) in walks.purpose.iter_mut().enumerate() {
