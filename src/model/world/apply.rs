@@ -41,7 +41,7 @@ impl World<'_> {
                 Intent::Vote(party, slot, choice, ground) if self.may_act(party, slot) => {
                     let is_first = self.standings[slot.idx()].readers.act[party.idx()] == Act::None;
                     let accuses = is_first && ground == Some(Ground::SelfDealing);
-                    self.standings[slot.idx()].accusers += u32::from(accuses);
+                    self.standings[slot.idx()].sitting.accusers += u32::from(accuses);
                     self.vote(party, slot, choice);
                 }
                 Intent::Mark(party, slot, mark) => self.mark(party, slot, mark),
@@ -81,12 +81,12 @@ impl World<'_> {
     fn vote(&mut self, party: PartyId, slot: Slot, choice: Choice) {
         self.has_acted(party, slot);
         let standing = &mut self.standings[slot.idx()];
-        if self.now >= standing.only_no_from && choice != Choice::No {
+        if self.now >= standing.sitting.only_no_from && choice != Choice::No {
             return;
         }
-        standing.touched = true;
-        let Standing { readers, count, .. } = standing;
-        let (p, weight) = (party.idx(), readers.weight[party.idx()]);
+        standing.sitting.touched = true;
+        let Standing { readers, sitting, .. } = standing;
+        let (p, weight, count) = (party.idx(), sitting.weight[party.idx()], &mut sitting.count);
         match readers.act[p] {
             Act::Yes => count.yes.take(weight),
             Act::No => count.no.take(weight),
@@ -104,9 +104,9 @@ impl World<'_> {
         }
         if choice == Choice::Yes {
             readers.marks[p].set(Marks::APPROVED);
-            if standing.for_hat {
+            if sitting.for_hat {
                 // No longer of what is in force.
-                let Standing { proposal, stage, .. } = *standing;
+                let (proposal, stage) = (standing.proposal, sitting.stage);
                 let row = self.row_of_kind(proposal, stage);
                 self.in_force[row].loses(party);
             }
@@ -122,8 +122,8 @@ impl World<'_> {
         }
         let standing = &mut self.standings[slot.idx()];
         standing.readers.marks[party.idx()].set(Marks::OBJECTED);
-        standing.accusers += u32::from(ground == Ground::SelfDealing);
-        standing.touched = true;
+        standing.sitting.accusers += u32::from(ground == Ground::SelfDealing);
+        standing.sitting.touched = true;
         let proposal = standing.proposal;
         self.voices.push(Voice { proposal, party });
         self.events.push(Event::Objected(party, proposal, ground));

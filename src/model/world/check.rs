@@ -48,9 +48,9 @@ impl World<'_> {
         }
         for slot in &self.open {
             let standing = &self.standings[slot.idx()];
-            let acted = standing.count.cast() + standing.objections + standing.pending;
-            let entitled = standing.electorate;
-            if standing.live && (acted.seats > entitled.seats || acted.weight > entitled.weight) {
+            let acted = standing.sitting.count.cast() + standing.sitting.objections + standing.sitting.pending;
+            let entitled = standing.sitting.electorate;
+            if standing.sitting.live && (acted.seats > entitled.seats || acted.weight > entitled.weight) {
                 return Err(Broken::Electorate);
             }
             if self.proposals.outcome[standing.proposal.idx()].is_some() {

@@ -33,12 +33,12 @@ impl World<'_> {
     /// A proposal takes the place of what was in force.
     pub(in crate::world) fn lift(&mut self, slot: Slot) {
         let standing = &self.standings[slot.idx()];
-        let row = self.row_of_kind(standing.proposal, standing.stage);
+        let row = self.row_of_kind(standing.proposal, standing.sitting.stage);
         let there = &mut self.in_force[row];
-        there.approval = standing.count.yes.weight;
+        there.approval = standing.sitting.count.yes.weight;
         there.supporters.clear();
         let readers = &standing.readers;
         let approves = (0_u32..).zip(&readers.act).filter(|(_, act)| **act == Act::Yes);
-        there.supporters.extend(approves.map(|(party, _)| (PartyId(party), readers.weight[party as usize])));
+        there.supporters.extend(approves.map(|(party, _)| (PartyId(party), standing.sitting.weight[party as usize])));
     }
 }

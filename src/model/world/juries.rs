@@ -79,8 +79,8 @@ impl World<'_> {
 
     fn note_jurors(&mut self, rule: &Jury, slot: Slot) {
         let World { standings, seats, parties, stakes, events, .. } = self;
-        let Standing { proposal, round, row, readers, .. } = &standings[slot.idx()];
-        let members = seats.row(*row).body.into_iter().flat_map(|body| seats.members(body));
+        let Standing { proposal, round, sitting, readers, .. } = &standings[slot.idx()];
+        let members = seats.row(sitting.row).body.into_iter().flat_map(|body| seats.members(body));
         for party in members.filter(|party| readers.has(*party, Marks::SEATED)) {
             let stake = rule.stake.min(parties.purse_of(party));
             if stake > Money(0) {

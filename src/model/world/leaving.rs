@@ -188,8 +188,8 @@ impl World<'_> {
             // Nothing more is waited for. What was said before stays said.
             let standing = &mut standings[slot.idx()];
             standing.readers.clear_away(desk, party, *slot);
-            let run = standing.readers.run_of[parties.group[party.idx()].idx()];
-            standing.touched |= standing.live && standing.give_up(party.idx(), run);
+            let run = standing.sitting.run_of[parties.group[party.idx()].idx()];
+            standing.sitting.touched |= standing.sitting.live && standing.give_up(party.idx(), run);
         }
         self.in_force.iter_mut().for_each(|there| there.loses(party));
         self.parties.protests[party.idx()] = false;

@@ -19,7 +19,7 @@ impl World<'_> {
         let World { seats, standings, desk, proposals, .. } = self;
         let standing = &mut standings[slot.idx()];
         let Some(body) = standing.audience else { return };
-        let had = f64::from(standing.had(Tick::NEVER).0);
+        let had = f64::from(standing.sitting.had(Tick::NEVER).0);
         let stretch = proposals.need[standing.proposal.idx()] / standing.salience;
         for run in seats.runs(body).iter().filter(|run| self.scenario.groups[run.group].alone) {
             let Calendar { rates, bench, .. } = &mut desk.calendar;
@@ -42,7 +42,7 @@ impl World<'_> {
         desk.calendar.pay_debts(|party, lost| {
             for slot in open.iter() {
                 let standing = &mut standings[slot.idx()];
-                if standing.stopped > *now && standing.readers.has(party, Marks::QUEUED) {
+                if standing.sitting.stopped > *now && standing.readers.has(party, Marks::QUEUED) {
                     standing.readers.work_out(party.idx(), proposals.need[standing.proposal.idx()] / standing.salience);
                     standing.readers.number[party.idx()] += lost;
                 }
@@ -59,10 +59,10 @@ impl World<'_> {
         for (subject, readers) in entries.by_subject() {
             let (slot, proposal) = subject;
             let standing = &mut standings[slot.idx()];
-            if standing.stopped < tomorrow || standing.proposal != proposal {
+            if standing.sitting.stopped < tomorrow || standing.proposal != proposal {
                 continue;
             }
-            let had = f64::from(standing.had(tomorrow).0);
+            let had = f64::from(standing.sitting.had(tomorrow).0);
             let mut notes = calendar.notes(subject);
             for some in readers.chunks(TOGETHER) {
                 let mut n_done = 0;
@@ -104,7 +104,7 @@ impl World<'_> {
         let at = standing.proposal.idx();
         let mut luck = dice.stream(Purpose::Judgement, proposals.lineage[at].0, self.scenario.groups[group].key, 0);
         // A day more than there is, for rounding.
-        let days = f64::from(standing.latest.since(*now).0) + 1.0;
+        let days = f64::from(standing.sitting.latest.since(*now).0) + 1.0;
         let (stretch, salience) = (proposals.need[at] / standing.salience, standing.salience);
         let subject = (slot, standing.proposal);
         let Readers { marks, number, .. } = &mut standing.readers;
@@ -154,7 +154,7 @@ impl World<'_> {
         let stretch = proposals.need[at] / standing.salience;
         // Objections are made in the evening, after the day's reading.
         let tomorrow = Tick(now.0 + 1);
-        let had = f64::from(standing.had(tomorrow).0);
+        let had = f64::from(standing.sitting.had(tomorrow).0);
         let mut bench = std::mem::take(&mut calendar.bench);
         let mut notes = calendar.notes((slot, standing.proposal));
         for some in some_at_a_time(range) {

@@ -100,8 +100,8 @@ impl World<'_> {
             }
             if spoke > 0 {
                 left -= 1;
-                standing.tabled = true;
-                standing.touched = true;
+                standing.sitting.tabled = true;
+                standing.sitting.touched = true;
                 events.push(Event::Tabled(body, proposal, spoke));
             }
         }

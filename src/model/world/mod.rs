@@ -43,6 +43,7 @@ mod rulings;
 mod schemes;
 mod seats;
 mod second_look;
+mod sitting;
 mod stages;
 mod stakes;
 mod standing;

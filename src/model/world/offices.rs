@@ -75,14 +75,14 @@ impl<'s> World<'s> {
     pub(in crate::world) fn hand_over(&mut self, morning: Tick) {
         for at in (0..self.open.len()).rev() {
             let slot = self.open[at];
-            if !self.standings[slot.idx()].live || !self.has_changed_hands(slot) {
+            if !self.sitting(slot).live || !self.has_changed_hands(slot) {
                 continue;
             }
             self.close_books(slot, morning);
             self.settle_loners(slot);
             let standing = &mut self.standings[slot.idx()];
-            standing.live = false;
-            let (proposal, stage) = (standing.proposal, standing.stage);
+            standing.sitting.live = false;
+            let (proposal, stage) = (standing.proposal, standing.sitting.stage);
             // In front of all that waits for the same office.
             self.openings.insert(0, Opening { at: morning, proposal, stage, paced: true });
         }
@@ -93,10 +93,10 @@ impl<'s> World<'s> {
         let (stage, standing) = (self.stage(slot), &self.standings[slot.idx()]);
         let is_drawn = self.scenario.panel(stage, standing.round).is_some();
         let asked_another = || {
-            let holder = self.seats.holders(standing.row, &self.parties.active).next();
+            let holder = self.seats.holders(standing.sitting.row, &self.parties.active).next();
             holder.is_some_and(|(_, party, _)| !standing.seats(party))
         };
-        stage.mechanism.is_alone() && (standing.electorate.seats == 0 || !is_drawn && asked_another())
+        stage.mechanism.is_alone() && (standing.sitting.electorate.seats == 0 || !is_drawn && asked_another())
     }
 
     /// A body whose electors are asked today whether they want another; `None` if this one's are not.

@@ -1,23 +1,13 @@
 //! Stages open: the books are clean, and whoever is entitled is asked.
 
 use super::World;
-use super::readers::{Act, Marks, NO_RUN, Readers};
+use super::readers::{Act, Marks, Readers};
 use super::stakes::On;
-use super::standing::Slot;
+use super::standing::{Slot, Standing};
 use crate::event::Event;
-use folkmoot_base::rules::dispute::claim::Claim;
 use folkmoot_base::rules::route::Stage;
-use folkmoot_base::rules::{Asks, Count, Mechanism, Memory, Side};
-use folkmoot_base::units::{ProposalId, StageId, Tick, Ticks};
-
-/// When a stage ends that opened at a moment: with its clock or with everybody's patience, whichever comes first.
-pub(in crate::world) fn end_of(opened: Tick, clock: Option<Ticks>, patience: Option<Ticks>) -> Tick {
-    match (clock, patience) {
-        (Some(clock), Some(patience)) => opened + clock.min(patience),
-        (Some(length), None) | (None, Some(length)) => opened + length,
-        (None, None) => Tick::NEVER,
-    }
-}
+use folkmoot_base::rules::{Asks, Mechanism};
+use folkmoot_base::units::{ProposalId, StageId};
 
 impl World<'_> {
     /// Opens the stages that are due, in the order in which they were asked for, and says whether there were any.
@@ -39,37 +29,8 @@ impl World<'_> {
     fn open_stage(&mut self, proposal: ProposalId, stage_id: StageId) {
         let slot = self.proposals.slot[proposal.idx()];
         let row_idx = self.seats.row_of(self.proposals.source[proposal.idx()], stage_id);
-        let row = self.seats.row(row_idx);
-        let standing = &mut self.standings[slot.idx()];
-        standing.stage = stage_id;
-        standing.row = row_idx;
-        standing.live = true;
-        standing.opened = self.now;
-        standing.stopped = Tick::NEVER;
-        // A rule may have its answer although nobody can act: no seat left, approvals out of reach.
-        standing.touched = true;
-        standing.tabled = false;
-        standing.memory = Memory::default();
-        standing.only_no_from = Tick::NEVER;
-        standing.chosen = None;
-        standing.ballots.clear();
-        standing.claim = Claim::default();
-        standing.accusers = 0;
-        standing.electorate = row.electorate;
-        standing.count = Count::default();
-        standing.objections = Side::default();
-        standing.pending = Side::default();
-        standing.groups.clear();
-        standing.groups.extend_from_slice(&row.groups);
-        standing.readers.run_of.fill(NO_RUN);
-        standing.readers.weight = self.seats.weighed(Some(row_idx));
-        let stage = self.stage(slot);
-        let round = stage.mechanism.ends(self.now);
-        self.standings[slot.idx()].closes = end_of(self.now, stage.mechanism.wakes(), stage.lapses_after).min(round);
-        self.standings[slot.idx()].latest = end_of(self.now, stage.mechanism.longest_clock(), stage.lapses_after).min(round);
-        self.standings[slot.idx()].carried.clear();
-        self.standings[slot.idx()].by_group = stage.mechanism.counts_groups();
-        self.standings[slot.idx()].for_hat = matches!(stage.mechanism, Mechanism::Hat(_));
+        let stage = &self.scenario.kinds[self.kind_of(proposal).idx()].route[stage_id.idx()];
+        self.standings[slot.idx()].sitting.open((stage_id, stage), &self.seats, row_idx, self.now);
         self.events.push(Event::StageOpened(proposal, stage_id));
         if stage.mechanism.asks() != Asks::Nothing {
             self.standings[slot.idx()].audience = self.seats.row(row_idx).body;
@@ -80,7 +41,7 @@ impl World<'_> {
         if let Mechanism::Dispute(rule) = &stage.mechanism {
             // The proposer claims that it should pass.
             let made = self.stake(slot, self.proposals.proposer[proposal.idx()], rule.bond, On::Claim);
-            self.standings[slot.idx()].claim.is_missing = !made;
+            self.standings[slot.idx()].sitting.claim.is_missing = !made;
         } else if let Mechanism::Jury(rule) = &stage.mechanism {
             self.open_case(rule, slot);
         }
@@ -88,7 +49,7 @@ impl World<'_> {
 
     /// Everybody entitled may act; those who have not read the proposal find it on their desk.
     fn invite(&mut self, slot: Slot, stage: &Stage) {
-        let row_idx = self.standings[slot.idx()].row;
+        let row_idx = self.sitting(slot).row;
         let body = self.seats.row(row_idx).body.expect("a stage that asks has a body");
         let rules = &self.scenario.bodies[body.idx()];
         let drawn = self.scenario.panel(stage, self.standings[slot.idx()].round);
@@ -99,8 +60,8 @@ impl World<'_> {
             let World { seats, standings, parties, .. } = self;
             let (row, run) = (seats.row(row_idx), &seats.runs(body)[idx]);
             let range = run.up_to(row.seats);
-            let Readers { marks, act, run_of, .. } = &mut standings[slot.idx()].readers;
-            run_of[run.group] = u32::try_from(idx).expect("runs are fewer than seats");
+            let Standing { readers: Readers { marks, act, .. }, sitting, .. } = &mut standings[slot.idx()];
+            sitting.run_of[run.group] = u32::try_from(idx).expect("runs are fewer than seats");
             act[range.clone()].fill(Act::None);
             marks[range.end..run.parties().end].iter_mut().for_each(|marks| marks.clear(Marks::SEATED));
             let members = marks[range.clone()].iter_mut().zip(&parties.active[range.clone()]);
@@ -112,7 +73,7 @@ impl World<'_> {
             let standing = &mut self.standings[slot.idx()];
             let proposer = self.proposals.proposer[standing.proposal.idx()].idx();
             if stage.recuses_proposer && range.contains(&proposer) {
-                standing.give_up(proposer, standing.readers.run_of[group]);
+                standing.give_up(proposer, standing.sitting.run_of[group]);
             }
             if !stage.at_meeting {
                 self.lay_before(slot, group, range);

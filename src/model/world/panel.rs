@@ -28,14 +28,14 @@ impl World<'_> {
     pub(in crate::world) fn draw_panel(&mut self, slot: Slot, stage: &Stage, seats: u32) {
         let World { seats: chairs, standings, dice, proposals, parties, panel, events, .. } = self;
         let standing = &mut standings[slot.idx()];
-        let (proposal, row) = (standing.proposal, chairs.row(standing.row));
+        let (proposal, row) = (standing.proposal, chairs.row(standing.sitting.row));
         let body = row.body.expect("a panel is drawn from a body");
         // A route has at most 256 stages: a round after an appeal is a draw of its own.
-        let draw = u64::from(standing.stage.0) + 256 * u64::from(standing.round);
+        let draw = u64::from(standing.sitting.stage.0) + 256 * u64::from(standing.round);
         let subject = proposals.lineage[proposal.idx()].0.nth(draw);
         let proposer = proposals.proposer[proposal.idx()];
-        standing.electorate = Side::default();
-        standing.groups.fill(GroupFacts::default());
+        standing.sitting.electorate = Side::default();
+        standing.sitting.groups.fill(GroupFacts::default());
         panel.hat.clear();
         for run in chairs.runs(body) {
             let mut stream = dice.stream(Purpose::Panel, subject, self.scenario.groups[run.group].key, 0);
@@ -64,8 +64,8 @@ impl World<'_> {
             if !held || drawn && panel.seats.binary_search(&party).is_err() {
                 standing.readers.marks[p].clear(Marks::MAY_ACT | Marks::SEATED);
             } else if drawn {
-                standing.electorate.add(standing.readers.weight[p]);
-                standing.groups[run].electorate.add(standing.readers.weight[p]);
+                standing.sitting.electorate.add(standing.sitting.weight[p]);
+                standing.sitting.groups[run].electorate.add(standing.sitting.weight[p]);
             }
         }
     }

@@ -29,7 +29,9 @@ impl World<'_> {
     /// How many of those entitled took part: voted or objected, or read where silence is an answer. Nobody where nobody is asked.
     pub(in crate::world) fn note_turnout(&mut self, stage: &Stage, slot: Slot) -> u32 {
         let standing = &self.standings[slot.idx()];
-        let Some(body) = self.seats.row(standing.row).body.filter(|_| stage.mechanism.asks() != Asks::Nothing) else { return 0 };
+        let Some(body) = self.seats.row(standing.sitting.row).body.filter(|_| stage.mechanism.asks() != Asks::Nothing) else {
+            return 0;
+        };
         let reading = match stage.mechanism.asks() {
             Asks::Objection => Marks::OBJECTED | Marks::READ,
             Asks::Ballot | Asks::Consent | Asks::Choice(_) | Asks::Nothing => Marks::OBJECTED,
@@ -42,8 +44,8 @@ impl World<'_> {
         let runs = self.seats.runs(body).iter().map(|run| run.parties());
         let part: u32 =
             runs.map(|range| act[range.clone()].iter().zip(&marks[range]).map(took_part).fold(0, u32::wrapping_add)).sum();
-        let part = part.min(standing.electorate.seats);
-        self.events.push(Event::TookPart(standing.proposal, part, standing.electorate.seats));
+        let part = part.min(standing.sitting.electorate.seats);
+        self.events.push(Event::TookPart(standing.proposal, part, standing.sitting.electorate.seats));
         part
     }
 
@@ -53,8 +55,8 @@ impl World<'_> {
             return;
         }
         let standing = &self.standings[slot.idx()];
-        let cast = Ratio::new(standing.count.cast().weight.0, standing.electorate.weight.0);
-        let row = self.row_of_kind(standing.proposal, standing.stage);
+        let cast = Ratio::new(standing.sitting.count.cast().weight.0, standing.sitting.electorate.weight.0);
+        let row = self.row_of_kind(standing.proposal, standing.sitting.stage);
         let usual = &mut self.usual_turnout[row];
         *usual = turnout::next_usual(*usual, cast.unwrap_or(Ratio { num: 0, den: 1 }));
     }

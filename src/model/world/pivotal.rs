@@ -6,7 +6,8 @@
 //! ends then is another fate than any.
 
 use super::World;
-use super::readers::{Act, Marks, NO_RUN, Readers};
+use super::readers::{Act, Marks, Readers};
+use super::sitting::NO_RUN;
 use super::standing::{Slot, Standing};
 use crate::event::Event;
 use folkmoot_base::rules::route::{self, Ending, Judge, Stage, Step};
@@ -27,17 +28,17 @@ pub(in crate::world) struct Without {
 
 impl Without {
     fn start(&mut self, standing: &Standing) {
-        self.by_group = standing.by_group;
-        self.count = standing.count;
-        self.objections = standing.objections;
-        self.pending = standing.pending;
+        self.by_group = standing.sitting.by_group;
+        self.count = standing.sitting.count;
+        self.objections = standing.sitting.objections;
+        self.pending = standing.sitting.pending;
         self.groups.clear();
-        self.groups.extend_from_slice(&standing.groups);
+        self.groups.extend_from_slice(&standing.sitting.groups);
     }
 
     /// Without what a reader in this run of seats did.
     fn drop(&mut self, standing: &Standing, p: usize, run: u32) {
-        self.take(standing.readers.act[p], standing.carries(p), run);
+        self.take(standing.readers.act[p], standing.sitting.carries(p), run);
     }
 
     /// Without that much of an act.
@@ -50,7 +51,7 @@ impl Without {
 
     /// As if a reader in this run had done this instead, with all that it speaks for.
     fn add(&mut self, standing: &Standing, p: usize, run: u32, act: Act) {
-        self.each_side(act, run, |side| *side = *side + standing.carries(p));
+        self.each_side(act, run, |side| *side = *side + standing.sitting.carries(p));
     }
 
     /// The sums that an act goes into.
@@ -89,10 +90,10 @@ pub(in crate::world) struct Tally {
 impl Tally {
     /// Of the readers in a range who are entitled, or were when they acted.
     fn of(standing: &Standing, range: Range<usize>) -> Tally {
-        let (first, weights) = (range.start, standing.readers.weight.of(range.clone()));
-        match standing.carried.is_empty() {
+        let (first, weights) = (range.start, standing.sitting.weight.of(range.clone()));
+        match standing.sitting.carried.is_empty() {
             true => Tally::count(&standing.readers, range, |p| Side { seats: 1, weight: weights[p - first] }),
-            false => Tally::count(&standing.readers, range, |p| standing.carries(p)),
+            false => Tally::count(&standing.readers, range, |p| standing.sitting.carries(p)),
         }
     }
 
@@ -152,7 +153,7 @@ impl Tried {
             let heaviest = tally.heaviest[*act as usize];
             heaviest.is_some_and(|(weight, p)| self.turns(*act, weight, || trial(p)))
         };
-        !standing.carried.is_empty() || acts.iter().any(&mut turns)
+        !standing.sitting.carried.is_empty() || acts.iter().any(&mut turns)
     }
 
     /// Whether somebody turns nothing, as follows from earlier trials.
@@ -216,12 +217,12 @@ impl World<'_> {
     /// Tells who was decisive in a stage that ends like this, then who could have been.
     pub(in crate::world) fn note_who_counted(&mut self, stage: &Stage, slot: Slot, ending: Ending) {
         let standing = &self.standings[slot.idx()];
-        let Some(body) = self.seats.row(standing.row).body else { return };
+        let Some(body) = self.seats.row(standing.sitting.row).body else { return };
         let at = standing.proposal.idx();
         let route = &self.scenario.kinds[self.kind_of(standing.proposal).idx()].route;
         let fate = |ending| {
             let (cost, revisions) = (self.proposals.cost[at], self.proposals.revisions[at]);
-            match route::advance(route, standing.stage, ending, cost, revisions) {
+            match route::advance(route, standing.sitting.stage, ending, cost, revisions) {
                 Step::Lapsed | Step::Withdrawn => Step::Rejected,
                 step => step,
             }
@@ -230,11 +231,11 @@ impl World<'_> {
             stage,
             ending,
             fates: Ending::ALL.map(fate),
-            longest: standing.latest.since(standing.opened),
+            longest: standing.sitting.latest.since(standing.sitting.opened),
             facts: self.facts(standing, &[]),
         };
         self.tallies.clear();
-        let row = self.seats.row(standing.row);
+        let row = self.seats.row(standing.sitting.row);
         self.tallies.extend(self.seats.runs(body).iter().map(|run| Tally::of(standing, run.up_to(row.seats))));
         self.note_decisive(&frame, slot);
         self.note_who_could_turn(&frame, slot, body);
@@ -244,7 +245,7 @@ impl World<'_> {
     fn note_who_could_turn(&mut self, frame: &Frame, slot: Slot, body: BodyId) {
         let World { standings, seats, parties, events, without, tallies, .. } = self;
         let standing = &standings[slot.idx()];
-        let (row, readers) = (seats.row(standing.row), &standing.readers);
+        let (row, readers) = (seats.row(standing.sitting.row), &standing.readers);
         let acts = acts(frame.stage);
         for ((idx, run), tally) in (0..).zip(seats.runs(body)).zip(tallies) {
             let mut turns_by_another_act = |p: usize| {
@@ -260,8 +261,8 @@ impl World<'_> {
                 continue;
             }
             for p in run.up_to(row.seats) {
-                let (act, weight) = (readers.act[p], standing.carries(p).weight);
-                let may = || parties.active[p] && readers.marks[p].any(Marks::SEATED) && !standing.is_spoken_for(p);
+                let (act, weight) = (readers.act[p], standing.sitting.carries(p).weight);
+                let may = || parties.active[p] && readers.marks[p].any(Marks::SEATED) && !standing.sitting.is_spoken_for(p);
                 if !tried.is_hopeless(act, weight) && may() && tried.turns(act, weight, || turns_by_another_act(p)) {
                     events.push(Event::CouldTurn(PartyId::at(p), standing.proposal));
                 }
@@ -275,7 +276,7 @@ impl World<'_> {
         let World { standings, parties, events, without, proposals, tallies, .. } = self;
         let standing = &standings[slot.idx()];
         let (proposal, readers) = (standing.proposal, &standing.readers);
-        for (group, run) in (0..).map(GroupId).zip(&readers.run_of).filter(|(_, run)| **run != NO_RUN) {
+        for (group, run) in (0..).map(GroupId).zip(&standing.sitting.run_of).filter(|(_, run)| **run != NO_RUN) {
             let tally = &tallies[*run as usize];
             if !tally.acted() {
                 continue;
@@ -291,7 +292,7 @@ impl World<'_> {
             let mut tried = Tried::NOTHING;
             if tried.may_any_turn(standing, tally, &Act::ALL[1..], &mut turns) {
                 for p in self.scenario.groups[group.idx()].parties().filter(|p| readers.act[*p] != Act::None) {
-                    if tried.turns(readers.act[p], standing.carries(p).weight, || turns(p)) {
+                    if tried.turns(readers.act[p], standing.sitting.carries(p).weight, || turns(p)) {
                         events.push(Event::Decisive(PartyId::at(p), proposal));
                     }
                     events.extend(together.take());
@@ -303,7 +304,7 @@ impl World<'_> {
         if self.scenario.organisation.adversary.is_some() && (0..readers.act.len()).any(|p| was_bought(&p)) {
             without.start(standing);
             for p in (0..readers.act.len()).filter(was_bought) {
-                without.drop(standing, p, readers.run_of[parties.group[p].idx()]);
+                without.drop(standing, p, standing.sitting.run_of[parties.group[p].idx()]);
             }
             if frame.differs(without) {
                 proposals.adversary_decisive[proposal.idx()] = true;
@@ -315,7 +316,7 @@ impl World<'_> {
 
 #[cfg(test)]
 mod tests {
-    use super::super::standing::Carried;
+    use super::super::sitting::Carried;
     use super::*;
     use crate::scenario::Scenario;
     use folkmoot_base::units::ProposalId;
@@ -323,12 +324,12 @@ mod tests {
     #[test]
     fn whoever_speaks_for_others_takes_their_votes_along() {
         let scenario = Scenario::load("../../scenarios/partnership.toml").expect("a shipped scenario");
-        let mut standing = Standing::new(ProposalId(0), Readers::new(&scenario));
+        let mut standing = Standing::new(ProposalId(0), &scenario);
         let ten = Side { seats: 10, weight: Weight(10) };
-        standing.carried = vec![Carried { side: ten, spoken_for: false }; 2];
+        standing.sitting.carried = vec![Carried { side: ten, spoken_for: false }; 2];
         standing.readers.act[0] = Act::Yes;
-        standing.count.yes = Side { seats: 19, weight: Weight(19) };
-        standing.count.no = Side { seats: 7, weight: Weight(7) };
+        standing.sitting.count.yes = Side { seats: 19, weight: Weight(19) };
+        standing.sitting.count.no = Side { seats: 7, weight: Weight(7) };
         let mut without = Without::default();
         without.start(&standing);
         without.drop(&standing, 0, 0);

@@ -28,6 +28,10 @@ impl World<'_> {
     fn n_in_stage(&self, proposal: folkmoot_base::units::ProposalId, stage: StageId) -> usize {
         let kind = self.kind_of(proposal);
         let there = self.open.iter().map(|slot| &self.standings[slot.idx()]);
-        there.filter(|standing| standing.live && standing.stage == stage && self.kind_of(standing.proposal) == kind).count()
+        there
+            .filter(|standing| {
+                standing.sitting.live && standing.sitting.stage == stage && self.kind_of(standing.proposal) == kind
+            })
+            .count()
     }
 }

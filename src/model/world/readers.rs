@@ -6,14 +6,12 @@
 use super::desk::{Desk, Paper};
 use super::reading::keeps_luck;
 use super::standing::Slot;
-use super::weighed::Weighed;
 use crate::reuse::refilled;
 use crate::scenario::Scenario;
 use folkmoot_base::math;
 use folkmoot_base::units::PartyId;
 use std::mem::take;
 use std::ops::Range;
-use std::sync::Arc;
 
 /// What is true of a reader, yes or no.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -105,9 +103,6 @@ impl Act {
     pub const ALL: [Act; 6] = [Act::None, Act::Yes, Act::No, Act::Abstain, Act::Judged, Act::Stands];
 }
 
-/// The run of groups that do not sit in the body.
-pub(in crate::world) const NO_RUN: u32 = u32::MAX;
-
 /// The readers of one open proposal, by party.
 #[derive(Clone, Debug)]
 pub(in crate::world) struct Readers {
@@ -124,10 +119,6 @@ pub(in crate::world) struct Readers {
     pub number: Vec<f64>,
     /// The uniform numbers that errors follow from, of groups that share their attention and draw them together; else empty.
     pub luck: Vec<f64>,
-    /// What each weighed when the present stage opened: what is bought or lost later counts from the next stage on.
-    pub weight: Arc<Weighed>,
-    /// By group: its run of seats in the body of the present stage; [`NO_RUN`] without one.
-    pub run_of: Vec<u32>,
     /// Groups whose numbers have been drawn.
     pub drawn: Vec<bool>,
 }
@@ -142,8 +133,6 @@ impl Readers {
             act: vec![Act::None; n_parties],
             number: vec![0.0; n_parties],
             luck: vec![0.0; n_lucky],
-            weight: Arc::default(),
-            run_of: vec![NO_RUN; scenario.groups.len()],
             drawn: vec![false; scenario.groups.len()],
         }
     }
@@ -155,8 +144,6 @@ impl Readers {
             act: refilled(&mut self.act, Act::None),
             number: take(&mut self.number),
             luck: take(&mut self.luck),
-            weight: Arc::clone(&self.weight),
-            run_of: refilled(&mut self.run_of, NO_RUN),
             drawn: refilled(&mut self.drawn, false),
         }
     }

@@ -125,7 +125,7 @@ impl World<'_> {
         let World { seats, standings, desk, .. } = self;
         let standing = &mut standings[slot.idx()];
         let Some(body) = standing.audience else { return };
-        standing.stopped = morning;
+        standing.sitting.stopped = morning;
         for run in seats.runs(body) {
             let range = run.parties();
             if !self.scenario.groups[run.group].alone {

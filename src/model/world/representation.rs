@@ -8,7 +8,8 @@
 
 use super::World;
 use super::readers::{Act, Marks};
-use super::standing::{Carried, Slot};
+use super::sitting::Carried;
+use super::standing::Slot;
 use crate::reuse::emptied_each;
 use crate::scenario::{Group, Scenario};
 use folkmoot_base::dice::{Dice, Key, Purpose, Stream};
@@ -59,8 +60,8 @@ impl World<'_> {
     pub(in crate::world) fn recount(&mut self) {
         for at in 0..self.open.len() {
             let slot = self.open[at];
-            let standing = &self.standings[slot.idx()];
-            if !standing.live || standing.carried.is_empty() {
+            let sitting = self.sitting(slot);
+            if !sitting.live || sitting.carried.is_empty() {
                 continue;
             }
             if let Some(rule) = self.stage(slot).mechanism.delegation() {
@@ -73,14 +74,14 @@ impl World<'_> {
     pub(in crate::world) fn count_by_group(&mut self, slot: Slot) {
         let World { standings, seats, .. } = self;
         let standing = &mut standings[slot.idx()];
-        let Some(body) = seats.row(standing.row).body else { return };
+        let Some(body) = seats.row(standing.sitting.row).body else { return };
         let readers = &standing.readers;
-        for (run, group) in seats.runs(body).iter().zip(&mut standing.groups) {
+        for (run, group) in seats.runs(body).iter().zip(&mut standing.sitting.groups) {
             (group.approvals, group.refusals) = (Side::default(), Side::default());
             for p in run.parties() {
                 match readers.act[p] {
-                    Act::Yes => group.approvals.add(readers.weight[p]),
-                    Act::No | Act::Abstain => group.refusals.add(readers.weight[p]),
+                    Act::Yes => group.approvals.add(standing.sitting.weight[p]),
+                    Act::No | Act::Abstain => group.refusals.add(standing.sitting.weight[p]),
                     Act::None | Act::Judged | Act::Stands => {}
                 }
             }
@@ -92,9 +93,9 @@ impl World<'_> {
         let kind = self.kind_of(self.standings[slot.idx()].proposal);
         let World { standings, seats, trusted, .. } = self;
         let standing = &mut standings[slot.idx()];
-        let Some(body) = seats.row(standing.row).body else { return };
+        let Some(body) = seats.row(standing.sitting.row).body else { return };
         let trusted = &trusted.by_kind[kind.idx()];
-        let mut carried = std::mem::take(&mut standing.carried);
+        let mut carried = std::mem::take(&mut standing.sitting.carried);
         carried.clear();
         carried.resize(standing.readers.act.len(), Carried::default());
         let readers = &standing.readers;
@@ -109,13 +110,13 @@ impl World<'_> {
             let side = &mut carried[voter].side;
             side.seats += 1;
             if hops > 0 {
-                side.weight += rule.passed_on(readers.weight[p], hops);
+                side.weight += rule.passed_on(standing.sitting.weight[p], hops);
             }
         }
         let mut count = Count::default();
         for p in (0..carried.len()).filter(|p| votes(*p)) {
             let side = &mut carried[p].side;
-            side.weight = rule.carried(readers.weight[p], side.weight, standing.electorate.weight);
+            side.weight = rule.carried(standing.sitting.weight[p], side.weight, standing.sitting.electorate.weight);
             let choice = match readers.act[p] {
                 Act::Yes => &mut count.yes,
                 Act::No => &mut count.no,
@@ -123,7 +124,7 @@ impl World<'_> {
             };
             *choice = *choice + *side;
         }
-        standing.count = count;
-        standing.carried = carried;
+        standing.sitting.count = count;
+        standing.sitting.carried = carried;
     }
 }

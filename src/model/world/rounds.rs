@@ -2,7 +2,7 @@
 
 use super::World;
 use super::readers::Act;
-use super::standing::Slot;
+use super::standing::{Slot, Standing};
 use crate::scenario::Scenario;
 use folkmoot_base::rules::choice::{Choice, Slate};
 use folkmoot_base::rules::round::{Request, Table};
@@ -64,7 +64,8 @@ impl World<'_> {
         waiting.clear();
         waiting.extend(self.open.iter().copied().filter(|slot| {
             let standing = &self.standings[slot.idx()];
-            let here = standing.live && standing.stage.0 == stage && rule.ends(standing.opened) <= self.now;
+            let here =
+                standing.sitting.live && standing.sitting.stage.0 == stage && rule.ends(standing.sitting.opened) <= self.now;
             here && self.kind_of(standing.proposal).idx() == kind
         }));
         waiting.sort_unstable_by_key(|slot| self.standings[slot.idx()].proposal);
@@ -90,13 +91,13 @@ impl World<'_> {
         table.clear();
         table.requests.extend(waiting.iter().map(|slot| {
             let standing = &standings[slot.idx()];
-            Request { cost: proposals.cost[standing.proposal.idx()], count: standing.count }
+            Request { cost: proposals.cost[standing.proposal.idx()], count: standing.sitting.count }
         }));
         if rule.by.asks_who() {
             for party in 0..standings[waiting[0].idx()].readers.act.len() {
                 table.add_voter(waiting.iter().map(|slot| {
-                    let readers = &standings[slot.idx()].readers;
-                    if readers.act[party] == Act::Yes { readers.weight[party].0 } else { 0 }
+                    let Standing { readers, sitting, .. } = &standings[slot.idx()];
+                    if readers.act[party] == Act::Yes { sitting.weight[party].0 } else { 0 }
                 }));
             }
         }
@@ -104,7 +105,7 @@ impl World<'_> {
         let budget = if treasury.is_limited() { rule.budget.min(free) } else { rule.budget };
         rule.share_out(budget, table);
         for (slot, passes) in waiting.iter().zip(&table.passes) {
-            standings[slot.idx()].chosen = Some(*passes);
+            standings[slot.idx()].sitting.chosen = Some(*passes);
             if *passes {
                 *promised += proposals.cost[standings[slot.idx()].proposal.idx()];
             }

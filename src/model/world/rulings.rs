@@ -37,9 +37,9 @@ impl World<'_> {
     pub(in crate::world) fn rule(&mut self, objection: usize, upheld: u32, struck: u32) {
         let Objection { slot, party, .. } = self.objections[objection];
         let standing = &mut self.standings[slot.idx()];
-        let weight = standing.readers.weight[party.idx()];
-        standing.pending.take(weight);
-        standing.touched = true;
+        let weight = standing.sitting.weight[party.idx()];
+        standing.sitting.pending.take(weight);
+        standing.sitting.touched = true;
         let proposal = standing.proposal;
         let stands = upheld >= struck;
         self.release_bonds(slot, Some(party), stands);
@@ -49,7 +49,7 @@ impl World<'_> {
             // Whoever is not heard has spoken all the same: nothing of it stands in the way.
             let standing = &mut self.standings[slot.idx()];
             standing.readers.act[party.idx()] = Act::Yes;
-            standing.count.yes.add(weight);
+            standing.sitting.count.yes.add(weight);
         } else {
             self.standings[slot.idx()].readers.act[party.idx()] = Act::None;
         }
@@ -73,7 +73,7 @@ impl World<'_> {
     ) -> Option<bool> {
         let listed = stage.mechanism.grounds().is_none_or(|grounds| grounds.contains(&ground));
         let listed = ground != Ground::PrivateInterest && listed;
-        let row = self.standings[slot.idx()].row;
+        let row = self.sitting(slot).row;
         let tests = stage.mechanism.tests();
         if !listed || !tests.is_empty() && !self.claims((party, slot), ground).passes(tests) {
             return Some(false);
@@ -90,7 +90,7 @@ impl World<'_> {
         let due = if at_meeting { Tick::NEVER } else { self.now + stage.judging.unwrap_or(self.scenario.judging) };
         let standing = &mut self.standings[slot.idx()];
         standing.readers.act[party.idx()] = Act::Judged;
-        standing.pending.add(standing.readers.weight[party.idx()]);
+        standing.sitting.pending.add(standing.sitting.weight[party.idx()]);
         self.objections.push(Objection { slot, party, judges, due, ground });
         None
     }
@@ -115,10 +115,10 @@ impl World<'_> {
         let standing = &mut self.standings[slot.idx()];
         let readers = &mut standing.readers;
         readers.act[party.idx()] = Act::Stands;
-        let weight = readers.weight[party.idx()];
-        standing.objections.add(weight);
-        let run = readers.run_of[self.parties.group[party.idx()].idx()];
-        standing.groups[run as usize].objections.add(weight);
+        let weight = standing.sitting.weight[party.idx()];
+        standing.sitting.objections.add(weight);
+        let run = standing.sitting.run_of[self.parties.group[party.idx()].idx()];
+        standing.sitting.groups[run as usize].objections.add(weight);
     }
 
     /// Calls the judges of objections whose time has come outside meetings.

@@ -3,7 +3,8 @@
 
 use super::World;
 use super::readers::{Act, Marks, Readers};
-use super::standing::Slot;
+use super::sitting::Sitting;
+use super::standing::{Slot, Standing};
 use folkmoot_base::rules::Asks;
 use folkmoot_base::units::{BodyId, PartyId, Ticks};
 
@@ -15,10 +16,10 @@ impl World<'_> {
             let slot = self.open[at];
             let standing = &mut self.standings[slot.idx()];
             let is_doubted = std::mem::take(&mut standing.doubted);
-            if !standing.live {
+            if !standing.sitting.live {
                 continue;
             }
-            let (opened, closes, audience, row) = (standing.opened, standing.closes, standing.audience, standing.row);
+            let Standing { audience, sitting: Sitting { opened, closes, row, .. }, .. } = *standing;
             let mechanism = &self.stage(slot).mechanism;
             if is_doubted && matches!(mechanism.asks(), Asks::Objection | Asks::Nothing) {
                 // Whoever let a proposal pass in silence may still object, and fears what is pending the more.

@@ -1,8 +1,8 @@
 //! Stages are judged, end and lead on; proposals leave their route.
 
-use super::opening::end_of;
 use super::participation::Closing;
 use super::readers::Act;
+use super::sitting::{Sitting, end_of};
 use super::standing::{Slot, Standing};
 use super::{Opening, World};
 use crate::event::{Event, Outcome};
@@ -22,11 +22,11 @@ impl<'s> World<'s> {
             let mut ended = false;
             for at in 0..self.open.len() {
                 let slot = self.open[at];
-                let standing = &self.standings[slot.idx()];
-                if standing.live && standing.closes <= self.now {
+                let sitting = self.sitting(slot);
+                if sitting.live && sitting.closes <= self.now {
                     self.shut(slot);
                     self.judge(slot, self.now);
-                    ended |= !self.standings[slot.idx()].live;
+                    ended |= !self.sitting(slot).live;
                 }
             }
             if !opened && !ended {
@@ -41,8 +41,8 @@ impl<'s> World<'s> {
         self.close_hearings();
         for at in 0..self.open.len() {
             let slot = self.open[at];
-            let standing = &mut self.standings[slot.idx()];
-            if standing.live && std::mem::take(&mut standing.touched) {
+            let sitting = &mut self.standings[slot.idx()].sitting;
+            if sitting.live && std::mem::take(&mut sitting.touched) {
                 let Stage { mechanism, lapses_after, .. } = self.stage(slot);
                 if let Mechanism::Dispute(rule) = mechanism {
                     self.answer((rule, *lapses_after), slot);
@@ -54,13 +54,18 @@ impl<'s> World<'s> {
 
     /// The stage of the route that a standing is in.
     pub(in crate::world) fn stage(&self, slot: Slot) -> &'s Stage {
-        let Standing { proposal, stage, .. } = self.standings[slot.idx()];
+        let Standing { proposal, sitting: Sitting { stage, .. }, .. } = self.standings[slot.idx()];
         &self.scenario.kinds[self.kind_of(proposal).idx()].route[stage.idx()]
+    }
+
+    /// The stage that is open for a proposal, or the last that was.
+    pub(in crate::world) fn sitting(&self, slot: Slot) -> &Sitting {
+        &self.standings[slot.idx()].sitting
     }
 
     /// The clock has run out: nobody reads for this stage any more. The closing moment does not count.
     fn shut(&mut self, slot: Slot) {
-        if self.standings[slot.idx()].stopped < Tick::NEVER || self.stage(slot).mechanism.clock().is_none() {
+        if self.sitting(slot).stopped < Tick::NEVER || self.stage(slot).mechanism.clock().is_none() {
             return;
         }
         // A window of no length closes on the morning it opened: whoever was asked then is not asked twice by the next stage.
@@ -70,11 +75,11 @@ impl<'s> World<'s> {
 
     /// Takes a proposal off all desks and agendas; what readers have done so far is kept.
     pub(in crate::world) fn close_books(&mut self, slot: Slot, morning: Tick) {
-        if self.standings[slot.idx()].stopped < Tick::NEVER {
+        if self.sitting(slot).stopped < Tick::NEVER {
             return;
         }
         self.stop_reading(slot, morning);
-        if let Some(body) = self.seats.row(self.standings[slot.idx()].row).body {
+        if let Some(body) = self.seats.row(self.sitting(slot).row).body {
             let agenda = &mut self.hall.agenda[body.idx()];
             if let Some(at) = agenda.iter().position(|waiting| *waiting == slot) {
                 agenda.remove(at);
@@ -92,7 +97,7 @@ impl<'s> World<'s> {
             self.count_by_group(slot);
         }
         let standing = &self.standings[slot.idx()];
-        let mut facts = self.facts(standing, &standing.groups);
+        let mut facts = self.facts(standing, &standing.sitting.groups);
         if let Some(memory) = stage.mechanism.remember(&facts) {
             facts.memory = memory;
         }
@@ -105,38 +110,39 @@ impl<'s> World<'s> {
 
     /// What the rule may know of an open stage.
     pub(in crate::world) fn facts<'g>(&self, standing: &Standing, groups: &'g [GroupFacts]) -> Facts<'g> {
-        let (at, row) = (standing.proposal.idx(), self.row_of_kind(standing.proposal, standing.stage));
+        let sitting = &standing.sitting;
+        let (at, row) = (standing.proposal.idx(), self.row_of_kind(standing.proposal, sitting.stage));
         Facts {
-            elapsed: self.now.since(standing.opened),
-            electorate: standing.electorate,
-            count: standing.count,
-            objections: standing.objections,
-            pending: standing.pending,
+            elapsed: self.now.since(sitting.opened),
+            electorate: sitting.electorate,
+            count: sitting.count,
+            objections: sitting.objections,
+            pending: sitting.pending,
             groups,
-            tabled: standing.tabled,
+            tabled: sitting.tabled,
             usual_turnout: self.usual_turnout[row],
-            memory: standing.memory,
+            memory: sitting.memory,
             setting: Setting {
                 held: self.is_held(self.proposals.submitted[at]),
-                still: Some(self.seats.row(standing.row).electorate),
+                still: Some(self.seats.row(sitting.row).electorate),
                 in_force: self.in_force[row].approval,
                 asked: self.proposals.cost[at],
                 pool: self.treasury.free(),
-                chosen: standing.chosen,
-                claim: standing.claim,
+                chosen: sitting.chosen,
+                claim: sitting.claim,
             },
         }
     }
 
     /// Keeps what the rule noted, and moves the end of the stage where that moves it.
     fn keep_in_mind(&mut self, stage: &Stage, slot: Slot, memory: Memory) {
-        let standing = &mut self.standings[slot.idx()];
-        if standing.memory == memory {
+        let sitting = &mut self.standings[slot.idx()].sitting;
+        if sitting.memory == memory {
             return;
         }
-        standing.memory = memory;
-        standing.closes = end_of(standing.opened, stage.mechanism.wakes_after(memory), stage.lapses_after);
-        standing.only_no_from = stage.mechanism.takes_only_no_from(memory).map_or(Tick::NEVER, |from| standing.opened + from);
+        sitting.memory = memory;
+        sitting.closes = end_of(sitting.opened, stage.mechanism.wakes_after(memory), stage.lapses_after);
+        sitting.only_no_from = stage.mechanism.takes_only_no_from(memory).map_or(Tick::NEVER, |from| sitting.opened + from);
     }
 
     fn end_stage(&mut self, slot: Slot, ending: Ending, next: Tick) {
@@ -147,11 +153,12 @@ impl<'s> World<'s> {
         let stage = self.stage(slot);
         self.note_who_counted(stage, slot, ending);
         let part = self.note_turnout(stage, slot);
-        self.standings[slot.idx()].took_part = part;
-        let Standing { proposal, stage: stage_id, row: row_idx, count, objections, electorate, .. } = self.standings[slot.idx()];
+        self.standings[slot.idx()].sitting.took_part = part;
+        let proposal = self.standings[slot.idx()].proposal;
+        let Sitting { stage: stage_id, row: row_idx, count, objections, electorate, .. } = *self.sitting(slot);
         let usual_turnout = self.usual_turnout[self.row_of_kind(proposal, stage_id)];
         self.closings.push(Closing { proposal, stage: stage_id, count, objections, electorate, usual_turnout });
-        if ending == Ending::Pass && self.standings[slot.idx()].for_hat {
+        if ending == Ending::Pass && self.sitting(slot).for_hat {
             self.lift(slot);
         }
         let appeal = match &stage.mechanism {
@@ -159,7 +166,7 @@ impl<'s> World<'s> {
             _ => None,
         };
         let standing = &mut self.standings[slot.idx()];
-        standing.live = false;
+        standing.sitting.live = false;
         standing.readers.act.fill(Act::None);
         self.learn_turnout(stage, slot);
         self.events.push(Event::StageEnded(proposal, stage_id, ending));

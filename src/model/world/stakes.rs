@@ -7,8 +7,8 @@
 
 use super::World;
 use super::juries::Cases;
-use super::opening::end_of;
 use super::readers::Act;
+use super::sitting::{Sitting, end_of};
 use super::standing::{Slot, Standing};
 use crate::event::Event;
 use crate::reuse::emptied;
@@ -78,7 +78,7 @@ impl Stakes {
 impl World<'_> {
     /// Stakes money; `false`, and nothing done, if the purse does not hold it.
     pub(in crate::world) fn stake(&mut self, slot: Slot, party: PartyId, amount: Money, on: On) -> bool {
-        let Standing { proposal, stage, .. } = self.standings[slot.idx()];
+        let Standing { proposal, sitting: Sitting { stage, .. }, .. } = self.standings[slot.idx()];
         let pays = self.parties.purse_of(party) >= amount;
         if pays {
             self.parties.take_from_purse(party, amount);
@@ -92,8 +92,8 @@ impl World<'_> {
     /// first.
     pub(in crate::world) fn answer(&mut self, (rule, patience): (&Dispute, Option<Ticks>), slot: Slot) {
         let standing = &self.standings[slot.idx()];
-        let claim = standing.claim;
-        let of_proposal = |stake: &&Stake| stake.proposal == standing.proposal && stake.stage == standing.stage;
+        let claim = standing.sitting.claim;
+        let of_proposal = |stake: &&Stake| stake.proposal == standing.proposal && stake.stage == standing.sitting.stage;
         let last = self.stakes.held.iter().rev().find(of_proposal).map(|stake| stake.amount);
         let Some(bond) = last.and_then(|last| rule.next_bond(last, claim.answers)) else { return };
         let wanted = if claim.is_answered() { Act::Yes } else { Act::No };
@@ -102,7 +102,7 @@ impl World<'_> {
             let says = standing.readers.act[party.idx()] == wanted || wanted == Act::Yes && *party == proposer;
             says && self.parties.active[party.idx()] && self.parties.purse_of(*party) >= bond
         };
-        let members = self.seats.row(standing.row).body.into_iter().flat_map(|body| self.seats.members(body));
+        let members = self.seats.row(standing.sitting.row).body.into_iter().flat_map(|body| self.seats.members(body));
         let willing = members.chain([proposer]).filter(would);
         let key = |party: &PartyId| (self.parties.purse_of(*party), std::cmp::Reverse(*party));
         let Some(party) = willing.max_by_key(key) else { return };
@@ -110,11 +110,11 @@ impl World<'_> {
         self.stake(slot, party, bond, on);
         let now = self.now;
         let standing = &mut self.standings[slot.idx()];
-        standing.claim.answers += 1;
+        standing.sitting.claim.answers += 1;
         // What is said in the evening has all of its days from the next morning on.
-        standing.claim.since = now.since(standing.opened) + Ticks(1);
-        standing.closes = end_of(standing.opened, Some(standing.claim.since + rule.window), patience);
-        standing.touched = true;
+        standing.sitting.claim.since = now.since(standing.sitting.opened) + Ticks(1);
+        standing.sitting.closes = end_of(standing.sitting.opened, Some(standing.sitting.claim.since + rule.window), patience);
+        standing.sitting.touched = true;
     }
 
     /// Pays out what is staked on claims about a proposal; what the rule does not pay is lost.
@@ -154,7 +154,7 @@ impl World<'_> {
     ///
     /// * `whose`: the party that objected; `None` for all objections of the stage.
     pub(in crate::world) fn release_bonds(&mut self, slot: Slot, whose: Option<PartyId>, is_right: bool) {
-        let Standing { proposal, stage, .. } = self.standings[slot.idx()];
+        let Standing { proposal, sitting: Sitting { stage, .. }, .. } = self.standings[slot.idx()];
         let World { stakes, parties, events, .. } = self;
         let Stakes { held, lost, .. } = stakes;
         held.retain(|stake| {

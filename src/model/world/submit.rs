@@ -1,6 +1,5 @@
 //! Where proposals come from: streams of ideas, and what becomes a proposal.
 
-use super::readers::Readers;
 use super::reading::Minds;
 use super::standing::{Slot, Standing};
 use super::vigilance::Welcome;
@@ -234,7 +233,7 @@ impl World<'_> {
 
     /// Another proposal may have the place of one that is decided.
     pub(in crate::world) fn free(&mut self, slot: Slot) {
-        self.standings[slot.idx()].readers.weight = self.seats.weighed(None);
+        self.standings[slot.idx()].sitting.weight = self.seats.weighed(None);
         self.free_slots.push(slot);
     }
 
@@ -243,7 +242,7 @@ impl World<'_> {
             self.standings[slot.idx()].restart(proposal);
             return slot;
         }
-        self.standings.push(Standing::new(proposal, Readers::new(self.scenario)));
+        self.standings.push(Standing::new(proposal, self.scenario));
         Slot(u32::try_from(self.standings.len() - 1).expect("open proposals are counted in u32"))
     }
 }

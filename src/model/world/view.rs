@@ -128,7 +128,7 @@ impl<'w> View<'w> {
     /// Everybody with a chair in the body that a proposal lies before: whoever sat there when it came may have a say still.
     pub fn voters(&self, slot: Slot) -> impl Iterator<Item = PartyId> + 'w {
         let world = self.world;
-        let body = world.seats.row(world.standings[slot.idx()].row).body;
+        let body = world.seats.row(world.standings[slot.idx()].sitting.row).body;
         let members = body.into_iter().flat_map(move |body| world.seats.chairs(body));
         members.filter(move |party| world.parties.active[party.idx()])
     }

@@ -12,7 +12,8 @@
 //! and the rest are [`crate::scenario::Vigilance`]. Of attention the square root is taken: in proportion to what is at stake, turnout in
 //! a token vote went from 5 to 28 %.
 
-use super::standing::{Slot, Standing};
+use super::sitting::Sitting;
+use super::standing::Slot;
 use super::{Parties, World};
 use crate::event::Event;
 use crate::scenario::{BodyKind, Pays, Scenario, Source};
@@ -92,7 +93,7 @@ impl World<'_> {
     pub(in crate::world) fn note_accusations(&mut self, proposal: ProposalId) {
         let scenario = self.scenario;
         let at = proposal.idx();
-        let Standing { accusers, took_part, .. } = self.standings[self.proposals.slot[at].idx()];
+        let Sitting { accusers, took_part, .. } = *self.sitting(self.proposals.slot[at]);
         let body = scenario.sources[self.proposals.source[at].idx()].body;
         if accusers > 0 && scenario.bodies[body.idx()].kind != BodyKind::Community {
             let share = f64::from(accusers) / f64::from(took_part.max(accusers));
