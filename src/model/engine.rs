@@ -148,7 +148,7 @@ impl<'s> Simulation<'s> {
         self.world.meet();
         self.world.call_judges();
         let view = View::of(&self.world);
-        agents::decide(view, &self.world.fresh, &self.world.hearings, &mut self.intents);
+        agents::decide(view, self.world.fresh(), self.world.hearings(), &mut self.intents);
         agents::choose(view, &mut self.wanted, &mut self.intents);
     }
 

@@ -51,6 +51,19 @@ macro_rules! emptied {
 }
 pub(crate) use emptied;
 
+/// Implements [`Reuse`]: these fields keep their room, and the rest is as by default.
+macro_rules! reusable {
+    ($kind:ident: $($list:ident),*) => {
+        impl $crate::reuse::Reuse for $kind {
+            #[allow(clippy::needless_update, reason = "there may be no rest")]
+            fn empty(&mut self) {
+                *self = $crate::reuse::emptied!(self as $kind: $($list),*);
+            }
+        }
+    };
+}
+pub(crate) use reusable;
+
 /// A value of a type that has no default: the fields behind the semicolon have theirs.
 macro_rules! with_defaults {
     ($kind:ident { $($field:ident $(: $value:expr)?),*; $($rest:ident),* }) => {

@@ -1,7 +1,6 @@
 //! The one place where what agents want becomes what has happened.
 
 use super::World;
-use super::mood::Voice;
 use super::readers::{Act, Marks};
 use super::stakes::On;
 use super::standing::{Slot, Standing};
@@ -35,7 +34,7 @@ pub enum Intent {
 impl World<'_> {
     /// Carries out what agents want, in the order given. No tally depends on that order.
     pub(crate) fn apply(&mut self, intents: &[Intent]) {
-        let n_before = self.objections.len();
+        let n_before = self.court.n_objections();
         for intent in intents {
             match *intent {
                 Intent::Vote(party, slot, choice, ground) if self.may_act(party, slot) => {
@@ -48,17 +47,13 @@ impl World<'_> {
                 Intent::Object(party, slot, ground) if self.may_act(party, slot) => self.object(party, slot, ground),
                 Intent::Dread(party, slot, bad) => self.dread(party, slot, bad),
                 Intent::Tell(party, slot) => self.spread(party, slot),
-                Intent::Rule(hearing, upheld, struck) => {
-                    self.rule(self.hearings[hearing as usize].objection, upheld, struck);
-                }
+                Intent::Rule(hearing, upheld, struck) => self.rule(hearing, upheld, struck),
                 Intent::Notice(party) => self.change_notice(party),
                 Intent::Protest(party) => self.parties.protests[party.idx()] ^= true,
                 Intent::Vote(..) | Intent::Object(..) => {}
             }
         }
-        // In an order that no act of the day has a say in: meetings hear them in it until their slots are used up.
-        let World { objections, standings, .. } = self;
-        objections[n_before..].sort_unstable_by_key(|objection| (objection.party, standings[objection.slot.idx()].proposal));
+        self.court.sort_from(n_before, &self.standings);
     }
 
     /// Whoever has read a proposal and done nothing lets it pass in silence.
@@ -108,7 +103,7 @@ impl World<'_> {
                 // No longer of what is in force.
                 let (proposal, stage) = (standing.proposal, sitting.stage);
                 let row = self.row_of_kind(proposal, stage);
-                self.in_force[row].loses(party);
+                self.hats.withdraw(party, row);
             }
         }
     }
@@ -125,7 +120,7 @@ impl World<'_> {
         standing.sitting.accusers += u32::from(ground == Ground::SelfDealing);
         standing.sitting.touched = true;
         let proposal = standing.proposal;
-        self.voices.push(Voice { proposal, party });
+        self.climate.note_objection(party, proposal);
         self.events.push(Event::Objected(party, proposal, ground));
         let verdict = self.file_objection(stage, (party, slot), ground);
         if let Some(stands) = verdict {

@@ -1,16 +1,18 @@
 //! The world before the first tick: people, trust, seats, teams and money of one replicate.
 
+use super::compass::Compass;
+use super::desk::Desk;
 use super::parties::evidence_weights;
+use super::protest::Unrest;
 use super::rounds::Rounds;
-use super::standing::Slot;
 use super::submitted::mean_of_submitted;
 use super::teams::Team;
-use super::{Desk, Ideals, Judging, Parties, World};
-use crate::reuse::{Reuse, emptied, with_defaults};
+use super::{Ideals, Judging, Parties, World};
+use crate::reuse::{emptied, with_defaults};
 use crate::scenario::{BodyKind, Distribution, Group, Scenario};
 use folkmoot_base::dice::{Dice, Key, Purpose, Stream, axes};
 use folkmoot_base::math;
-use folkmoot_base::units::{GroupId, Money, PartyId, Point, Ratio, Weight, distance_squared};
+use folkmoot_base::units::{GroupId, Money, PartyId, Point, Weight, distance_squared};
 use std::mem::take;
 
 /// The replicate whose people everybody gets where people are fixed: one that no run has.
@@ -23,37 +25,24 @@ impl<'s> World<'s> {
             scenario,
             replicate,
             dice: Dice::new(scenario.seed, replicate),
-            course: scenario.space.course,
-            purpose: scenario.space.purpose,
-            mean_stake: mean_stake(scenario),
-            stirred: true,
-            protest: scenario.organisation.protest.map(|protest| super::Machine::new(protest.config));
-            now, parties, ideals, trust, seats, desk, proposals, standings, free_slots, open, openings, accepted, leaving,
-            objections, hearings, judges, usual_turnout, arrivals, teams, treasury, lean, dependency, contagion, notices, going,
-            claims, voices, fears, passed, without, tallies, watch, hidden, schemes, hall, fresh, slate, events, closings,
-            n_decided, n_active, pairs, walks, offices, trusted, panel, pipelines, rage_quit_ends, fork_closes, in_force,
-            rounds, stakes
+            compass: Compass::new(scenario),
+            unrest: Unrest::new(scenario.organisation.protest);
+            now, pairs, parties, proposals, standings, fresh, events, ideals, seats, offices, trusted, panel, desk, hall,
+            arrivals, docket, queues, court, shortlist, rounds, hats, participation, pivotal, treasury, stakes, teams, walks,
+            sway, climate, concerns, exits, watch, hidden, schemes
         })
     }
 
     /// Puts the world of a replicate before its first tick, in the buffers of the last one.
     pub(crate) fn restart(&mut self, replicate: u64) {
-        for at in 0..self.open.len() {
-            self.free(self.open[at]);
-        }
-        // As they would be given out in a new world.
-        let n_slots = u32::try_from(self.standings.len()).expect("open proposals are counted in u32");
-        let mut free_slots = self.free_slots.emptied();
-        free_slots.extend((0..n_slots).rev().map(Slot));
+        self.restart_docket();
         *self = World {
-            free_slots,
             rounds: take(&mut self.rounds).map(Rounds::restarted).or_else(|| Rounds::of(self.scenario)),
             ..emptied!(self as World:
-                parties, trust, proposals, open, openings, accepted, leaving, objections, hearings, judges, usual_turnout,
-                arrivals, dependency, notices, going, claims, voices, fears, passed, tallies, watch, hidden, fresh, slate,
-                events, closings, pipelines;
-                ideals, seats, desk, standings, teams, treasury, without, hall, walks, offices, trusted, panel, in_force,
-                stakes; ..World::empty(self.scenario, replicate))
+                parties, proposals, fresh, events, arrivals, court, sway, concerns, exits, watch, hidden;
+                standings, ideals, seats, offices, trusted, panel, desk, hall, docket, queues, shortlist, hats, participation,
+                pivotal, treasury, stakes, teams, walks, climate;
+                ..World::empty(self.scenario, replicate))
         };
         self.settle();
     }
@@ -62,24 +51,22 @@ impl<'s> World<'s> {
     fn settle(&mut self) {
         let scenario = self.scenario;
         self.populate();
-        self.n_active = u32::try_from(self.parties.group.len()).expect("parties are counted in u32");
         self.make_room();
         let submitted = mean_of_submitted(scenario);
-        self.trust.extend(scenario.groups.iter().map(|group| group.trust.unwrap_or(submitted)));
+        self.climate.restart(scenario.groups.iter().map(|group| group.trust.unwrap_or(submitted)));
         // Whoever joins expects something of it: a party that starts from nothing would leave before anything was done.
-        let World { parties, trust, .. } = self;
+        let (parties, trust) = (&mut self.parties, self.climate.trust());
         parties.satisfaction.iter_mut().zip(&parties.group).for_each(|(felt, group)| *felt = trust[group.idx()]);
         self.teams.resize_with(scenario.cells.len(), Team::default);
         for (team, cell) in self.teams.iter_mut().zip(&scenario.cells) {
-            team.restart(self.purpose, cell, scenario.clock.days_per_tick());
+            team.restart(scenario.space.purpose, cell, scenario.clock.days_per_tick());
         }
         self.walks.restart(scenario, &self.dice);
         self.open_treasury();
         self.hall.restart(scenario.bodies.len());
-        self.usual_turnout.resize(self.seats.n_rows(), Ratio::HALF);
-        // No period has been given to anybody yet.
-        self.pipelines.resize(self.seats.n_rows(), None);
-        self.restart_hats();
+        self.participation.restart(self.seats.n_rows());
+        self.queues.restart(self.seats.n_rows());
+        self.hats.restart(self.seats.n_rows());
         self.stakes.restart(&self.parties.purse);
         self.restart_arrivals();
     }
@@ -207,14 +194,4 @@ fn taken(room: &mut u64, wanted: u64) -> u64 {
     let taken = wanted.min(*room);
     *room -= taken;
     taken
-}
-
-/// Mean care for the course among the constituents.
-fn mean_stake(scenario: &Scenario) -> f64 {
-    let (mut total, mut members) = (0.0, 0.0);
-    for group in scenario.constituents.iter().map(|id| &scenario.groups[id.idx()]) {
-        total += group.stake * f64::from(group.count);
-        members += f64::from(group.count);
-    }
-    if members > 0.0 { total / members } else { 0.0 }
 }

@@ -2,7 +2,7 @@
 
 use super::World;
 use crate::event::{Event, Outcome};
-use crate::reuse::Reuse;
+use crate::reuse::reusable;
 use folkmoot_base::units::Tick;
 use serde::Serialize;
 
@@ -22,14 +22,10 @@ pub enum Means {
 #[derive(Clone, Debug, Default)]
 pub(in crate::world) struct Watch {
     decisions: std::collections::VecDeque<(Tick, bool)>,
-    pub captured: [bool; 3],
+    captured: [bool; 3],
 }
 
-impl Reuse for Watch {
-    fn empty(&mut self) {
-        *self = Watch { decisions: self.decisions.emptied(), ..Watch::default() };
-    }
-}
+reusable!(Watch: decisions);
 
 impl World<'_> {
     /// Looks at what happened today. The first day on which a condition is true is an event.

@@ -38,15 +38,15 @@ impl World<'_> {
         if !self.stakes.balance(&self.parties.purse) {
             return Err(Broken::Stakes);
         }
-        let positions = [&self.course, &self.purpose].into_iter().chain(self.teams.iter().map(|team| &team.position)).flatten();
-        if !positions.chain(&self.trust).all(|number| number.is_finite()) {
+        let positions = [self.course(), self.purpose()].into_iter().chain(self.teams.iter().map(|team| &team.position)).flatten();
+        if !positions.chain(self.climate.trust()).all(|number| number.is_finite()) {
             return Err(Broken::NotFinite);
         }
         let motivated = |team: &Team| (MOTIVATION.0..=MOTIVATION.1).contains(&team.motivation);
         if !self.teams.iter().all(motivated) {
             return Err(Broken::Motivation);
         }
-        for slot in &self.open {
+        for slot in self.docket.open() {
             let standing = &self.standings[slot.idx()];
             let acted = standing.sitting.count.cast() + standing.sitting.objections + standing.sitting.pending;
             let entitled = standing.sitting.electorate;
@@ -57,7 +57,7 @@ impl World<'_> {
                 return Err(Broken::Lost);
             }
         }
-        let undecided = self.proposals.count() - self.n_decided;
-        if undecided != self.open.len() { Err(Broken::Lost) } else { Ok(()) }
+        let undecided = self.proposals.count() - self.docket.n_decided();
+        if undecided != self.docket.open().len() { Err(Broken::Lost) } else { Ok(()) }
     }
 }

@@ -4,7 +4,7 @@ use super::World;
 use super::readers::{Act, Marks};
 use super::standing::{Slot, Standing};
 use crate::event::Event;
-use crate::reuse::Reuse;
+use crate::reuse::reusable;
 use folkmoot_base::rules::Ending;
 use folkmoot_base::rules::dispute::jury::{self, Jury};
 use folkmoot_base::units::{Money, PartyId, ProposalId};
@@ -27,11 +27,7 @@ pub(in crate::world) struct Cases {
     fees: Vec<(ProposalId, u8, Money)>,
 }
 
-impl Reuse for Cases {
-    fn empty(&mut self) {
-        *self = Cases { jurors: self.jurors.emptied(), fees: self.fees.emptied() };
-    }
-}
+reusable!(Cases: jurors, fees);
 
 impl Cases {
     /// Money that waits for cases to end.

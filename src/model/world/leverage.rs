@@ -5,39 +5,55 @@
 //! still to pay. Not to renew is power without any right to leave; reserves and plurality free the organisation from it.
 
 use super::{Funder, World};
+use crate::reuse::reusable;
 use crate::scenario::{BodyKind, Tranches};
 use folkmoot_base::rules::exit;
 use folkmoot_base::units::{Money, Point, Tick};
 
 /// Where the leaders' wishes are drawn to: `(1 - weight) * own + pull`.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub(in crate::world) struct Lean {
+struct Lean {
     /// Share of the wish that is not their own, 0 to 1.
-    pub weight: f64,
+    weight: f64,
     /// Sum of the funders' ideal points, each times its share.
-    pub pull: Point,
+    pull: Point,
 }
 
-impl Lean {
+/// The hold that funders have on those who lead.
+#[derive(Default)]
+pub(in crate::world) struct Sway {
+    lean: Lean,
+    dependency: Vec<f64>,
+}
+
+reusable!(Sway: dependency);
+
+impl Sway {
     /// A point as it looks to somebody who leans.
-    pub fn of(&self, point: &Point) -> Point {
-        std::array::from_fn(|axis| (1.0 - self.weight) * point[axis] + self.pull[axis])
+    pub fn bend(&self, point: &Point) -> Point {
+        std::array::from_fn(|axis| (1.0 - self.lean.weight) * point[axis] + self.lean.pull[axis])
     }
 }
 
 impl World<'_> {
+    /// How much would be lost if a funder left, by row of [`super::Treasury::funders`], 0 to 1: on every day where somebody leans towards
+    /// funders, else on reporting dates.
+    pub fn dependency(&self) -> &[f64] {
+        &self.sway.dependency
+    }
+
     /// Takes stock of who depends on whom this morning.
     pub(crate) fn weigh_leverage(&mut self) {
         let scenario = self.scenario;
         let law = &scenario.organisation.leverage;
-        self.lean = Lean::default();
+        self.sway.lean = Lean::default();
         // Who leans is moved every day; nobody else asks but metrics, at reporting dates.
         let leans = law.deference.num > 0 && scenario.bodies.iter().any(|body| body.kind == BodyKind::TopLevelCell);
         let reported = (self.now.0 + 1).is_multiple_of(scenario.report_every.0.max(1)) || self.now.0 + 1 >= scenario.horizon.0;
         if !leans && !reported {
             return;
         }
-        let mut dependency = std::mem::take(&mut self.dependency);
+        let mut dependency = std::mem::take(&mut self.sway.dependency);
         dependency.clear();
         dependency.extend((0..self.treasury.funders().len()).map(|funder| self.promised(funder).major()));
         let days = scenario.clock.days(self.now.since(Tick(0)));
@@ -48,15 +64,15 @@ impl World<'_> {
             *withheld += self.would_take(funder).major();
             *withheld = if planned > 0.0 { (1.0 - (coming - *withheld) / planned).clamp(0.0, 1.0) } else { 0.0 };
         }
-        self.dependency = dependency;
+        self.sway.dependency = dependency;
         let deference = law.deference.value();
-        let total: f64 = self.dependency.iter().sum::<f64>() * deference;
+        let total: f64 = self.sway.dependency.iter().sum::<f64>() * deference;
         let scale = if total > 1.0 { deference / total } else { deference };
-        for (funder, dependency) in self.treasury.funders().iter().zip(&self.dependency) {
+        for (funder, dependency) in self.treasury.funders().iter().zip(&self.sway.dependency) {
             let share = scale * dependency;
             let ideal = self.ideals.of(funder.party);
-            self.lean.weight += share;
-            self.lean.pull.iter_mut().zip(ideal).for_each(|(pull, axis)| *pull += share * axis);
+            self.sway.lean.weight += share;
+            self.sway.lean.pull.iter_mut().zip(ideal).for_each(|(pull, axis)| *pull += share * axis);
         }
     }
 

@@ -38,9 +38,9 @@ impl World<'_> {
 
     /// Attention that is owed is missing on everything that lies on the desk of a reader who reads each item alone.
     pub(in crate::world) fn pay_debts_of_loners(&mut self) {
-        let World { desk, standings, proposals, open, now, .. } = self;
+        let World { desk, standings, proposals, docket, now, .. } = self;
         desk.calendar.pay_debts(|party, lost| {
-            for slot in open.iter() {
+            for slot in docket.open() {
                 let standing = &mut standings[slot.idx()];
                 if standing.sitting.stopped > *now && standing.readers.has(party, Marks::QUEUED) {
                     standing.readers.work_out(party.idx(), proposals.need[standing.proposal.idx()] / standing.salience);

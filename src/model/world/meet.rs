@@ -13,8 +13,8 @@ use folkmoot_base::units::{BodyId, PartyId};
 /// The agenda of every body, oldest item first, and who is present at the meeting under way.
 #[derive(Clone, Debug, Default)]
 pub(in crate::world) struct Hall {
-    pub agenda: Vec<Vec<Slot>>,
-    pub present: Vec<PartyId>,
+    agenda: Vec<Vec<Slot>>,
+    present: Vec<PartyId>,
 }
 
 impl Hall {
@@ -22,6 +22,24 @@ impl Hall {
     pub fn restart(&mut self, n_bodies: usize) {
         *self = Hall { agenda: emptied_each(&mut self.agenda, n_bodies), present: self.present.emptied() };
         self.agenda.iter_mut().for_each(|agenda| agenda.reserve(16));
+    }
+
+    /// Who is at the meeting under way.
+    pub fn present(&self) -> &[PartyId] {
+        &self.present
+    }
+
+    /// A proposal waits for a meeting of this body.
+    pub fn put_on_agenda(&mut self, body: BodyId, slot: Slot) {
+        self.agenda[body.idx()].push(slot);
+    }
+
+    /// It waits no longer, if it did.
+    pub fn take_off_agenda(&mut self, body: BodyId, slot: Slot) {
+        let agenda = &mut self.agenda[body.idx()];
+        if let Some(at) = agenda.iter().position(|waiting| *waiting == slot) {
+            agenda.remove(at);
+        }
     }
 }
 

@@ -1,10 +1,17 @@
 //! The state of a run, in columns. Only this module writes them; everybody else reads slices.
 //!
+//! Each part of [`World`] has an owner: the file that its type is named from below. Its fields are private there, so the compiler says
+//! who writes them; other files ask through its methods. New state gets an owner, too.
+//!
+//! The books that all keep together are open to every file here:
+//!
 //! ```text
-//!  parties   who            proposals  every proposal ever submitted     desk      what each party still has to read
-//!  seats     who decides    standings  where each open one stands        teams     what each cell works on
-//!  treasury  whose money    hall       meetings, objections, openings    space     course and purpose
+//!  parties    who                              standings  where each open proposal stands: its sitting, its readers
+//!  proposals  every proposal ever submitted    fresh      who may act today
+//!  events     what has happened today
 //! ```
+//!
+//! So are the public numbers of a [`Team`], and the calendar on the desk, which `loners` works with.
 //!
 //! Readers outside get `&World`; agents get a [`View`], which hides the truth.
 
@@ -15,7 +22,9 @@ mod capture;
 mod check;
 mod choices;
 mod columns;
+mod compass;
 mod desk;
+mod docket;
 mod fate;
 mod hats;
 mod ideals;
@@ -73,96 +82,65 @@ pub use teams::Team;
 pub use treasury::{Funder, Treasury};
 pub use view::{Crowd, Evidence, Matter, Sight, View};
 
-use desk::Desk;
-use leaving::Notice;
-use leverage::Lean;
-use rulings::Objection;
-use stakes::Stakes;
-use standing::Standing;
-
 use crate::event::Event;
 use crate::scenario::Scenario;
 use folkmoot_base::dice::Dice;
-use folkmoot_base::rules::dual_governance::machine::Machine;
-use folkmoot_base::units::{BodyId, KindId, Money, PartyId, Point, ProposalId, Ratio, StageId, Tick};
+use folkmoot_base::units::{KindId, PartyId, Point, ProposalId, Tick};
 
 /// Everything that changes in a run of a scenario.
 pub struct World<'s> {
-    pub(in crate::world) scenario: &'s Scenario,
-    pub(in crate::world) replicate: u64,
-    pub(in crate::world) dice: Dice,
-    pub(in crate::world) now: Tick,
-    pub(in crate::world) course: Point,
-    pub(in crate::world) purpose: Point,
-    pub(in crate::world) mean_stake: f64,
-    pub(in crate::world) parties: Parties,
-    pub(in crate::world) ideals: Ideals,
-    pub(in crate::world) trust: Vec<f64>,
-    pub(in crate::world) seats: Seats,
-    pub(in crate::world) desk: Desk,
-    pub(in crate::world) proposals: Proposals,
-    pub(in crate::world) standings: Vec<Standing>,
-    pub(in crate::world) free_slots: Vec<Slot>,
-    pub(in crate::world) open: Vec<Slot>,
-    pub(in crate::world) openings: Vec<Opening>,
-    pub(in crate::world) accepted: Vec<ProposalId>,
-    pub(in crate::world) leaving: Vec<Slot>,
-    pub(in crate::world) objections: Vec<Objection>,
-    /// The objections that are judged today.
-    pub(crate) hearings: Vec<Hearing>,
-    pub(in crate::world) judges: Vec<PartyId>,
-    pub(in crate::world) usual_turnout: Vec<Ratio>,
-    pub(in crate::world) arrivals: Vec<submit::Arrivals>,
-    pub(in crate::world) teams: Vec<Team>,
-    pub(in crate::world) treasury: Treasury,
-    pub(in crate::world) lean: Lean,
-    pub(in crate::world) dependency: Vec<f64>,
-    pub(in crate::world) contagion: f64,
-    pub(in crate::world) stirred: bool,
-    pub(in crate::world) notices: Vec<Notice>,
-    pub(in crate::world) going: Vec<Notice>,
-    pub(in crate::world) claims: Vec<Money>,
-    pub(in crate::world) voices: Vec<mood::Voice>,
-    pub(in crate::world) fears: Vec<vigilance::Fear>,
-    /// What bodies have let pass today.
-    pub(in crate::world) passed: Vec<(Slot, BodyId)>,
-    pub(in crate::world) without: pivotal::Without,
-    pub(in crate::world) tallies: Vec<pivotal::Tally>,
-    pub(in crate::world) watch: capture::Watch,
-    pub(in crate::world) hidden: Vec<schemes::Hidden>,
-    pub(in crate::world) schemes: u32,
-    pub(in crate::world) hall: meet::Hall,
-    /// Who finished reading what today, and may act.
-    pub(crate) fresh: Vec<(PartyId, Slot)>,
-    /// What is chosen from tonight.
-    pub(in crate::world) slate: Vec<Slot>,
-    pub(in crate::world) events: Vec<Event>,
-    pub(in crate::world) closings: Vec<Closing>,
-    pub(in crate::world) n_decided: usize,
-    pub(in crate::world) n_active: u32,
-    pub(in crate::world) pairs: u64,
-    pub(in crate::world) walks: walks::Walks,
-    pub(in crate::world) offices: offices::Offices,
-    pub(in crate::world) trusted: representation::Trusted,
-    pub(in crate::world) panel: panel::Panel,
-    /// The last period that was given to a proposal, by stage of a kind.
-    pub(in crate::world) pipelines: Vec<Option<u64>>,
-    pub(in crate::world) protest: Option<Machine>,
-    pub(in crate::world) rage_quit_ends: Tick,
-    pub(in crate::world) fork_closes: Option<Tick>,
-    pub(in crate::world) in_force: Vec<hats::InForce>,
-    pub(in crate::world) rounds: Option<Box<rounds::Rounds>>,
-    pub(in crate::world) stakes: Stakes,
-}
+    // The run: written in this file only.
+    scenario: &'s Scenario,
+    replicate: u64,
+    dice: Dice,
+    now: Tick,
+    pairs: u64,
 
-/// A proposal that enters a stage on a coming morning.
-#[derive(Clone, Copy, Debug)]
-pub struct Opening {
-    at: Tick,
-    proposal: ProposalId,
-    stage: StageId,
-    /// Whether it has been given its period, where the stage lets one in for each.
-    paced: bool,
+    // The common books.
+    parties: Parties,
+    proposals: Proposals,
+    standings: Vec<standing::Standing>,
+    fresh: Vec<(PartyId, Slot)>,
+    events: Vec<Event>,
+
+    // Who decides, and with what attention.
+    ideals: ideals::Ideals,
+    seats: seats::Seats,
+    offices: offices::Offices,
+    trusted: representation::Trusted,
+    panel: panel::Panel,
+    desk: desk::Desk,
+    hall: meet::Hall,
+
+    // The way of a proposal.
+    arrivals: Vec<submit::Arrivals>,
+    docket: docket::Docket,
+    queues: queues::Queues,
+    court: rulings::Court,
+    shortlist: second_look::Shortlist,
+    rounds: Option<Box<rounds::Rounds>>,
+    hats: hats::Hats,
+    participation: participation::Participation,
+    pivotal: pivotal::Scratch,
+
+    // Money, work, and where they lead.
+    treasury: treasury::Treasury,
+    stakes: stakes::Stakes,
+    teams: Vec<teams::Team>,
+    compass: compass::Compass,
+    walks: walks::Walks,
+    sway: leverage::Sway,
+
+    // What people make of it.
+    climate: mood::Climate,
+    concerns: vigilance::Concerns,
+    unrest: protest::Unrest,
+    exits: leaving::Exits,
+
+    // The adversary.
+    watch: capture::Watch,
+    hidden: Vec<schemes::Hidden>,
+    schemes: u32,
 }
 
 impl<'s> World<'s> {
@@ -183,12 +161,12 @@ impl<'s> World<'s> {
 
     /// What the organisation is doing, a point in issue space.
     pub fn course(&self) -> &Point {
-        &self.course
+        self.compass.course()
     }
 
     /// What its constituents need, a point in issue space.
     pub fn purpose(&self) -> &Point {
-        &self.purpose
+        self.compass.purpose()
     }
 
     /// Parties by [`folkmoot_base::units::PartyId`].
@@ -218,7 +196,7 @@ impl<'s> World<'s> {
 
     /// Proposals in their route.
     pub fn n_open(&self) -> usize {
-        self.open.len()
+        self.docket.open().len()
     }
 
     /// Pairs of a party that is there and an open proposal, summed over the days so far: the work that there was to do.
@@ -236,20 +214,14 @@ impl<'s> World<'s> {
         &self.treasury
     }
 
-    /// How much would be lost if a funder left, by row of [`Treasury::funders`], 0 to 1: on every day where somebody leans towards
-    /// funders, else on reporting dates.
-    pub fn dependency(&self) -> &[f64] {
-        &self.dependency
-    }
-
     /// What happened in the current tick so far.
     pub fn events(&self) -> &[Event] {
         &self.events
     }
 
-    /// What the stages came to that ended in the current tick, in the order of their events.
-    pub fn closings(&self) -> &[Closing] {
-        &self.closings
+    /// Who finished reading what today, and may act.
+    pub(crate) fn fresh(&self) -> &[(PartyId, Slot)] {
+        &self.fresh
     }
 
     /// Starts a tick: forgets the last one's events. The first tick has those of the elections before it.
@@ -257,15 +229,15 @@ impl<'s> World<'s> {
         if self.now.0 > 0 {
             self.events.clear();
         }
-        self.closings.clear();
         self.fresh.clear();
-        self.passed.clear();
-        self.slate.clear();
+        self.participation.begin_tick();
+        self.concerns.begin_tick();
     }
 
     /// Ends a tick.
     pub(crate) fn end_tick(&mut self) {
-        self.pairs += u64::from(self.n_active) * self.open.len() as u64;
+        let n_active = self.parties.active.len() - self.exits.n_gone();
+        self.pairs += n_active as u64 * self.docket.open().len() as u64;
         self.now.0 += 1;
     }
 }

@@ -1,6 +1,7 @@
 //! Satisfaction: what parties make of completed work, of being overruled and of waiting, and what moves them to leave.
 
 use super::{Parties, World};
+use crate::reuse::emptied;
 use crate::scenario::{BenefitsFrom, Scenario};
 use folkmoot_base::math;
 use folkmoot_base::rules::exit::{self, Takes};
@@ -57,9 +58,9 @@ impl Mood {
 
 /// Somebody who objected to a proposal that is not completed yet.
 #[derive(Clone, Copy, Debug)]
-pub(in crate::world) struct Voice {
-    pub proposal: ProposalId,
-    pub party: PartyId,
+struct Voice {
+    proposal: ProposalId,
+    party: PartyId,
 }
 
 /// What members of a group gain from anything that a source brings forward, beyond the purpose, units of merit.
@@ -68,6 +69,60 @@ pub(in crate::world) fn own_benefit(scenario: &Scenario, id: GroupId, source: So
     let body = scenario.sources[source.idx()].body;
     let gains = group.benefits_from == BenefitsFrom::Everything || scenario.bodies[body.idx()].groups.contains(&id);
     if gains { group.own_benefit } else { 0.0 }
+}
+
+/// What is in the air, beyond each party's own satisfaction.
+#[derive(Default)]
+pub(in crate::world) struct Climate {
+    trust: Vec<f64>,
+    /// Share of the money whose funders have left, as far as that is remembered.
+    contagion: f64,
+    calm: bool,
+    voices: Vec<Voice>,
+}
+
+impl Climate {
+    /// Nothing has happened, and nobody has thought about leaving yet.
+    pub fn restart(&mut self, trust: impl Iterator<Item = f64>) {
+        *self = emptied!(self as Climate: trust, voices);
+        self.trust.extend(trust);
+    }
+
+    /// By group, the merit that its members expect of any proposal.
+    pub fn trust(&self) -> &[f64] {
+        &self.trust
+    }
+
+    /// Whether nothing has happened since parties last thought about leaving: then nobody need be asked.
+    pub fn is_calm(&self) -> bool {
+        self.calm
+    }
+
+    /// Something has happened that may change somebody's mind.
+    pub fn stir(&mut self) {
+        self.calm = false;
+    }
+
+    /// Everybody has thought about it.
+    pub fn calm_down(&mut self) {
+        self.calm = true;
+    }
+
+    /// A party will resent it if this is carried out.
+    pub fn note_objection(&mut self, party: PartyId, proposal: ProposalId) {
+        self.voices.push(Voice { proposal, party });
+    }
+
+    /// Objections to a proposal were heard; nothing is left to resent.
+    pub fn forget_objections(&mut self, proposal: ProposalId) {
+        self.voices.retain(|voice| voice.proposal != proposal);
+    }
+
+    /// A party has left that paid in this share of all money, 0 to 1.
+    pub fn note_departure(&mut self, party: PartyId, share: f64) {
+        self.contagion += share;
+        self.voices.retain(|voice| voice.party != party);
+    }
 }
 
 impl World<'_> {
@@ -79,7 +134,7 @@ impl World<'_> {
         let at = proposal.idx();
         let feelings = &scenario.organisation.feelings;
         let step = self.proposals.step[at];
-        let before = moved(&self.course, &step.map(|axis| -axis));
+        let before = moved(self.course(), &step.map(|axis| -axis));
         let days = scenario.clock.days(self.proposals.decided[at].since(self.proposals.submitted[at]));
         let shared = self.proposals.merit[at] - feelings.delay_per_day.0 * days;
         let source = self.proposals.source[at];
@@ -95,13 +150,16 @@ impl World<'_> {
                 }
             });
         }
+        for trust in &mut self.climate.trust {
+            *trust += scenario.value.trust_rate.value() * (self.proposals.delivered[at] - *trust);
+        }
         self.comfort_nobody(proposal);
-        self.stirred = true;
+        self.climate.stir();
     }
 
     /// Those whose objection was overruled resent it.
     fn comfort_nobody(&mut self, proposal: ProposalId) {
-        let World { voices, parties, .. } = self;
+        let World { climate: Climate { voices, .. }, parties, .. } = self;
         for voice in voices.iter().filter(|voice| voice.proposal == proposal) {
             let p = voice.party.idx();
             let omega = self.scenario.groups[parties.group[p].idx()].omega;
@@ -123,7 +181,7 @@ impl World<'_> {
         Mood {
             satisfaction: self.parties.satisfaction[p],
             distance: feelings.distance.0 * self.parties.off_course[p],
-            contagion: feelings.contagion.0 * self.contagion,
+            contagion: feelings.contagion.0 * self.climate.contagion,
             waiting: if ahead > Money(0) { feelings.waiting.0 * self.loss_from_waiting(party, ahead) } else { 0.0 },
         }
     }
@@ -131,7 +189,7 @@ impl World<'_> {
     /// Whether anybody minds waiting behind others, there are others to wait behind, and those in front are paid more.
     fn waiting_weighs(&self) -> bool {
         let is_ordered = !matches!(self.scenario.organisation.exit.takes, Takes::ProRata | Takes::Nothing);
-        is_ordered && self.scenario.organisation.feelings.waiting.0 > 0.0 && !self.notices.is_empty()
+        is_ordered && self.scenario.organisation.feelings.waiting.0 > 0.0 && !self.exits.notices().is_empty()
     }
 
     /// How far consecutive parties are above the levels below which they leave: [`World::mood`] of all of them together.
@@ -148,7 +206,7 @@ impl World<'_> {
             return;
         }
         let feelings = &self.scenario.organisation.feelings;
-        let (weight, contagion) = (feelings.distance.0, feelings.contagion.0 * self.contagion);
+        let (weight, contagion) = (feelings.distance.0, feelings.contagion.0 * self.climate.contagion);
         let columns = satisfaction[range.clone()].iter().zip(&off_course[range]).zip(thresholds);
         for (patience, ((felt, off), threshold)) in patience.iter_mut().zip(columns) {
             *patience = Mood { satisfaction: *felt, distance: weight * off, contagion, waiting: 0.0 }.level() - threshold;
@@ -157,7 +215,7 @@ impl World<'_> {
 
     /// What everybody may claim who gave notice before a party; of one that gave none, all who did.
     fn claimed_before(&self, party: Option<PartyId>) -> Money {
-        let before = self.notices.iter().take_while(|notice| Some(notice.party) != party);
+        let before = self.exits.notices().iter().take_while(|notice| Some(notice.party) != party);
         before.filter_map(|notice| self.funder_of(notice.party)).map(|f| self.claim(f)).sum()
     }
 
@@ -171,12 +229,12 @@ impl World<'_> {
 
     /// The memory of departures fades.
     pub(crate) fn forget_departures(&mut self) {
-        if self.contagion > 0.0 {
+        if self.climate.contagion > 0.0 {
             let days = self.scenario.clock.days_per_tick();
-            self.contagion *= math::exp(-days / self.scenario.organisation.feelings.memory.in_days());
-            self.stirred = true;
-            if self.contagion < 1e-6 {
-                self.contagion = 0.0;
+            self.climate.contagion *= math::exp(-days / self.scenario.organisation.feelings.memory.in_days());
+            self.climate.stir();
+            if self.climate.contagion < 1e-6 {
+                self.climate.contagion = 0.0;
             }
         }
     }

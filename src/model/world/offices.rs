@@ -1,8 +1,8 @@
 //! Seats that are held by election: who holds them, for how long, and when those who elect want somebody else; and what lies on the
 //! desk of one who decides alone and no longer does.
 
+use super::World;
 use super::standing::Slot;
-use super::{Opening, World};
 use crate::event::Event;
 use crate::reuse::{Reuse, emptied_each};
 use crate::scenario::Scenario;
@@ -73,8 +73,8 @@ impl<'s> World<'s> {
 
     /// What lies on the desk of an office that somebody else holds now goes to the successor: its stage opens again on this morning.
     pub(in crate::world) fn hand_over(&mut self, morning: Tick) {
-        for at in (0..self.open.len()).rev() {
-            let slot = self.open[at];
+        for at in (0..self.docket.open().len()).rev() {
+            let slot = self.docket.open()[at];
             if !self.sitting(slot).live || !self.has_changed_hands(slot) {
                 continue;
             }
@@ -84,7 +84,7 @@ impl<'s> World<'s> {
             standing.sitting.live = false;
             let (proposal, stage) = (standing.proposal, standing.sitting.stage);
             // In front of all that waits for the same office.
-            self.openings.insert(0, Opening { at: morning, proposal, stage, paced: true });
+            self.queues.rejoin_in_front(proposal, stage, morning);
         }
     }
 

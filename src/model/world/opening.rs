@@ -10,23 +10,8 @@ use folkmoot_base::rules::{Asks, Mechanism};
 use folkmoot_base::units::{ProposalId, StageId};
 
 impl World<'_> {
-    /// Opens the stages that are due, in the order in which they were asked for, and says whether there were any.
-    pub(in crate::world) fn open_due(&mut self) -> bool {
-        let (mut at, mut any) = (0, false);
-        while at < self.openings.len() {
-            let opening = self.openings[at];
-            if opening.at <= self.now && self.may_enter(at) {
-                self.openings.remove(at);
-                self.open_stage(opening.proposal, opening.stage);
-                any = true;
-            } else {
-                at += 1;
-            }
-        }
-        any
-    }
-
-    fn open_stage(&mut self, proposal: ProposalId, stage_id: StageId) {
+    /// Opens a stage this morning.
+    pub(in crate::world) fn open_stage(&mut self, proposal: ProposalId, stage_id: StageId) {
         let slot = self.proposals.slot[proposal.idx()];
         let row_idx = self.seats.row_of(self.proposals.source[proposal.idx()], stage_id);
         let stage = &self.scenario.kinds[self.kind_of(proposal).idx()].route[stage_id.idx()];
@@ -80,7 +65,7 @@ impl World<'_> {
             }
         }
         if stage.at_meeting {
-            self.hall.agenda[body.idx()].push(slot);
+            self.hall.put_on_agenda(body, slot);
         }
     }
 

@@ -2,8 +2,10 @@
 
 use super::World;
 use super::readers::{Act, Marks, Readers};
+use super::sitting::Sitting;
 use super::standing::Slot;
 use crate::event::Event;
+use crate::reuse::Reuse;
 use folkmoot_base::rules::route::Stage;
 use folkmoot_base::rules::{Asks, Count, Side, turnout};
 use folkmoot_base::units::{ProposalId, Ratio, StageId};
@@ -25,7 +27,38 @@ pub struct Closing {
     pub usual_turnout: Ratio,
 }
 
+/// How many usually take part, and what the stages came to that ended today.
+#[derive(Default)]
+pub(in crate::world) struct Participation {
+    /// By stage of a kind.
+    usual: Vec<Ratio>,
+    closings: Vec<Closing>,
+}
+
+impl Participation {
+    /// Half are expected everywhere.
+    pub fn restart(&mut self, n_rows: usize) {
+        *self = Participation { usual: self.usual.emptied(), closings: self.closings.emptied() };
+        self.usual.resize(n_rows, Ratio::HALF);
+    }
+
+    /// Forgets what ended yesterday.
+    pub fn begin_tick(&mut self) {
+        self.closings.clear();
+    }
+
+    /// The turnout that is usual in a stage of a kind.
+    pub fn usual(&self, row: usize) -> Ratio {
+        self.usual[row]
+    }
+}
+
 impl World<'_> {
+    /// What the stages came to that ended in the current tick, in the order of their events.
+    pub fn closings(&self) -> &[Closing] {
+        &self.participation.closings
+    }
+
     /// How many of those entitled took part: voted or objected, or read where silence is an answer. Nobody where nobody is asked.
     pub(in crate::world) fn note_turnout(&mut self, stage: &Stage, slot: Slot) -> u32 {
         let standing = &self.standings[slot.idx()];
@@ -49,15 +82,16 @@ impl World<'_> {
         part
     }
 
-    /// Ballots have a usual turnout, which quorums may follow: takes in those that have ended.
-    pub(in crate::world) fn learn_turnout(&mut self, stage: &Stage, slot: Slot) {
-        if stage.mechanism.asks() != Asks::Ballot {
-            return;
+    /// Notes what a stage came to. Ballots have a usual turnout, which quorums may follow: it takes in those that have ended.
+    pub(in crate::world) fn note_closing(&mut self, stage: &Stage, slot: Slot) {
+        let proposal = self.standings[slot.idx()].proposal;
+        let Sitting { stage: id, count, objections, electorate, .. } = *self.sitting(slot);
+        let row = self.row_of_kind(proposal, id);
+        let Participation { usual, closings } = &mut self.participation;
+        closings.push(Closing { proposal, stage: id, count, objections, electorate, usual_turnout: usual[row] });
+        if stage.mechanism.asks() == Asks::Ballot {
+            let cast = Ratio::new(count.cast().weight.0, electorate.weight.0);
+            usual[row] = turnout::next_usual(usual[row], cast.unwrap_or(Ratio { num: 0, den: 1 }));
         }
-        let standing = &self.standings[slot.idx()];
-        let cast = Ratio::new(standing.sitting.count.cast().weight.0, standing.sitting.electorate.weight.0);
-        let row = self.row_of_kind(standing.proposal, standing.sitting.stage);
-        let usual = &mut self.usual_turnout[row];
-        *usual = turnout::next_usual(*usual, cast.unwrap_or(Ratio { num: 0, den: 1 }));
     }
 }

@@ -17,7 +17,7 @@ use std::ops::Range;
 
 /// What is left of a stage's facts without some of those who acted.
 #[derive(Clone, Debug, Default)]
-pub(in crate::world) struct Without {
+struct Without {
     count: Count,
     objections: Side,
     pending: Side,
@@ -80,7 +80,7 @@ impl Without {
 
 /// What the seats of one run did, by act: in one walk over them, so that single seats are looked at only where one may count.
 #[derive(Clone, Copy, Debug)]
-pub(in crate::world) struct Tally {
+struct Tally {
     /// Those who did it.
     sums: [Side; Act::ALL.len()],
     /// The heaviest of them.
@@ -213,6 +213,13 @@ impl Frame<'_> {
     }
 }
 
+/// Kept for its buffers: whoever needs one fills it first.
+#[derive(Default)]
+pub(in crate::world) struct Scratch {
+    without: Without,
+    tallies: Vec<Tally>,
+}
+
 impl World<'_> {
     /// Tells who was decisive in a stage that ends like this, then who could have been.
     pub(in crate::world) fn note_who_counted(&mut self, stage: &Stage, slot: Slot, ending: Ending) {
@@ -234,16 +241,16 @@ impl World<'_> {
             longest: standing.sitting.latest.since(standing.sitting.opened),
             facts: self.facts(standing, &[]),
         };
-        self.tallies.clear();
+        self.pivotal.tallies.clear();
         let row = self.seats.row(standing.sitting.row);
-        self.tallies.extend(self.seats.runs(body).iter().map(|run| Tally::of(standing, run.up_to(row.seats))));
+        self.pivotal.tallies.extend(self.seats.runs(body).iter().map(|run| Tally::of(standing, run.up_to(row.seats))));
         self.note_decisive(&frame, slot);
         self.note_who_could_turn(&frame, slot, body);
     }
 
     /// Notes every party that some other act of its own would have turned the stage by.
     fn note_who_could_turn(&mut self, frame: &Frame, slot: Slot, body: BodyId) {
-        let World { standings, seats, parties, events, without, tallies, .. } = self;
+        let World { standings, seats, parties, events, pivotal: Scratch { without, tallies }, .. } = self;
         let standing = &standings[slot.idx()];
         let (row, readers) = (seats.row(standing.sitting.row), &standing.readers);
         let acts = acts(frame.stage);
@@ -273,7 +280,7 @@ impl World<'_> {
     /// Tells for whom the stage would have led elsewhere if they had not acted: each member, each group, the adversary's
     /// insiders.
     fn note_decisive(&mut self, frame: &Frame, slot: Slot) {
-        let World { standings, parties, events, without, proposals, tallies, .. } = self;
+        let World { standings, parties, events, proposals, pivotal: Scratch { without, tallies }, .. } = self;
         let standing = &standings[slot.idx()];
         let (proposal, readers) = (standing.proposal, &standing.readers);
         for (group, run) in (0..).map(GroupId).zip(&standing.sitting.run_of).filter(|(_, run)| **run != NO_RUN) {

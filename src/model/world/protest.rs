@@ -1,28 +1,41 @@
 //! Protest: who joins it, how much of the weight that is, and what follows. Where nobody may protest nothing here does anything.
 
-use super::mood::Reason;
-use super::{Notice, World};
+use super::World;
 use crate::event::Event;
 use crate::scenario::Protest;
 use folkmoot_base::rules::dual_governance::WHOLE;
-use folkmoot_base::rules::dual_governance::machine::State;
+use folkmoot_base::rules::dual_governance::machine::{Machine, State};
 use folkmoot_base::rules::weight::Totals;
 use folkmoot_base::units::{PartyId, Ratio, Tick, Ticks, Weight};
+
+/// How far a protest has come.
+pub(in crate::world) struct Unrest {
+    /// `None` where nobody may protest.
+    machine: Option<Machine>,
+    rage_quit_ends: Tick,
+}
+
+impl Unrest {
+    /// Nobody protests yet.
+    pub fn new(protest: Option<Protest>) -> Unrest {
+        Unrest { machine: protest.map(|protest| Machine::new(protest.config)), rage_quit_ends: Tick(0) }
+    }
+}
 
 impl World<'_> {
     /// The morning: the machine looks at how much protests. Once a rage quit begins, those who protest are on their way out.
     pub(crate) fn step_protest(&mut self) {
-        let (Some(protest), Some(mut machine)) = (self.scenario.organisation.protest, self.protest) else { return };
+        let (Some(protest), Some(mut machine)) = (self.scenario.organisation.protest, self.unrest.machine) else { return };
         let before = machine.state();
-        let all_out = before == State::RageQuit && self.now >= self.rage_quit_ends;
+        let all_out = before == State::RageQuit && self.now >= self.unrest.rage_quit_ends;
         machine.step(self.now.0.into(), self.support(&protest, self.scenario.per_hundredth), all_out);
-        self.protest = Some(machine);
+        self.unrest.machine = Some(machine);
         if machine.state() == before {
             return;
         }
         self.events.push(Event::Protest(machine.state()));
         if machine.state() == State::RageQuit {
-            self.rage_quit_ends = self.now + protest.rage_quit;
+            self.unrest.rage_quit_ends = self.now + protest.rage_quit;
             let delay = machine.withdraw_delay().and_then(|delay| u32::try_from(delay).ok()).map_or(Ticks(u32::MAX), Ticks);
             self.send_off(delay);
             self.set_aside();
@@ -44,31 +57,24 @@ impl World<'_> {
     /// Everybody who protests gives notice that cannot be taken back.
     fn send_off(&mut self, delay: Ticks) {
         for p in 0..self.parties.protests.len() {
-            if !std::mem::take(&mut self.parties.protests[p]) {
-                continue;
+            if std::mem::take(&mut self.parties.protests[p]) {
+                self.bind_to_leave(PartyId::at(p), self.now + delay);
             }
-            let party = PartyId::at(p);
-            if self.parties.on_notice[p] {
-                self.notices.retain(|notice| notice.party != party);
-            }
-            let reason = Reason::Estranged;
-            self.give_notice(Notice { party, leaves: self.now + delay, reason, bound: true, set_aside: None });
-            self.events.push(Event::GaveNotice(party, reason));
         }
     }
 
     /// Whether a protest, or a fork that is under way, holds back what was submitted then.
     pub(in crate::world) fn is_held(&self, submitted: Tick) -> bool {
-        self.fork_closes.is_some() || self.protest.is_some_and(|machine| !machine.may_schedule(submitted.0.into()))
+        self.exits.is_forking() || self.unrest.machine.is_some_and(|machine| !machine.may_schedule(submitted.0.into()))
     }
 
     /// Whether anything may be brought forward now.
     pub(crate) fn takes_proposals(&self) -> bool {
-        self.fork_closes.is_none() && self.protest.is_none_or(|machine| machine.may_submit())
+        !self.exits.is_forking() && self.unrest.machine.is_none_or(|machine| machine.may_submit())
     }
 
     /// Whether anything happened since parties last thought about protesting.
     pub(crate) fn asks_about_protest(&self) -> bool {
-        self.protest.is_some() && self.stirred
+        self.unrest.machine.is_some() && !self.climate.is_calm()
     }
 }

@@ -58,8 +58,8 @@ fn draw(trusted: &mut Vec<Option<PartyId>>, group: &Group, trust: Option<(f64, &
 impl World<'_> {
     /// Counts again where somebody who was spoken for may have left.
     pub(in crate::world) fn recount(&mut self) {
-        for at in 0..self.open.len() {
-            let slot = self.open[at];
+        for at in 0..self.docket.open().len() {
+            let slot = self.docket.open()[at];
             let sitting = self.sitting(slot);
             if !sitting.live || sitting.carried.is_empty() {
                 continue;

@@ -62,7 +62,7 @@ impl World<'_> {
     /// Finds those who have waited in a stage for this morning, the oldest first; `false` if there are none.
     fn gather(&self, rule: &dyn Rule, (kind, stage): (usize, u8), waiting: &mut Vec<Slot>) -> bool {
         waiting.clear();
-        waiting.extend(self.open.iter().copied().filter(|slot| {
+        waiting.extend(self.docket.open().iter().copied().filter(|slot| {
             let standing = &self.standings[slot.idx()];
             let here =
                 standing.sitting.live && standing.sitting.stage.0 == stage && rule.ends(standing.sitting.opened) <= self.now;

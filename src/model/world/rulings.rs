@@ -3,8 +3,9 @@
 use super::World;
 use super::readers::{Act, Marks};
 use super::reading::Minds;
-use super::standing::Slot;
+use super::standing::{Slot, Standing};
 use crate::event::Event;
+use crate::reuse::reusable;
 use folkmoot_base::rules::optimistic::Ground;
 use folkmoot_base::rules::route::{Judge, Stage};
 use folkmoot_base::rules::{Asks, objection};
@@ -12,13 +13,13 @@ use folkmoot_base::units::{BodyId, Money, PartyId, Tick, distance_squared, moved
 
 /// An objection that waits for its judges.
 #[derive(Clone, Copy, Debug)]
-pub(in crate::world) struct Objection {
-    pub(in crate::world) slot: Slot,
-    pub(in crate::world) party: PartyId,
-    pub(in crate::world) judges: BodyId,
-    pub(in crate::world) due: Tick,
+struct Objection {
+    slot: Slot,
+    party: PartyId,
+    judges: BodyId,
+    due: Tick,
     /// The grounds that it gives.
-    pub ground: Ground,
+    ground: Ground,
 }
 
 /// Marks an objection that has been judged today.
@@ -27,15 +28,54 @@ const RULED: Tick = Tick(u32::MAX - 1);
 /// An objection, and the judges who are asked about it today.
 #[derive(Clone, Copy, Debug)]
 pub struct Hearing {
-    pub(in crate::world) objection: usize,
-    pub(in crate::world) first: usize,
-    pub(in crate::world) n_judges: usize,
+    objection: usize,
+    first: usize,
+    n_judges: usize,
+}
+
+/// Objections that wait, and the hearings of the day with their judges.
+#[derive(Default)]
+pub(in crate::world) struct Court {
+    objections: Vec<Objection>,
+    hearings: Vec<Hearing>,
+    judges: Vec<PartyId>,
+}
+
+reusable!(Court: objections, hearings, judges);
+
+impl Court {
+    /// What is judged at a hearing, of which proposal, and by whom.
+    pub fn hearing(&self, hearing: &Hearing) -> (Ground, Slot, &[PartyId]) {
+        let Objection { ground, slot, .. } = self.objections[hearing.objection];
+        (ground, slot, &self.judges[hearing.first..][..hearing.n_judges])
+    }
+
+    /// Objections that are on file.
+    pub fn n_objections(&self) -> usize {
+        self.objections.len()
+    }
+
+    /// Puts the latest objections in an order that no act of the day has a say in: meetings hear them in it until their slots are used up.
+    pub fn sort_from(&mut self, first: usize, standings: &[Standing]) {
+        self.objections[first..].sort_unstable_by_key(|objection| (objection.party, standings[objection.slot.idx()].proposal));
+    }
+
+    /// Nobody will rule on objections in a stage that has ended.
+    pub fn dismiss(&mut self, slot: Slot) {
+        self.objections.retain(|objection| objection.slot != slot);
+    }
 }
 
 impl World<'_> {
+    /// The objections that are judged today.
+    pub(crate) fn hearings(&self) -> &[Hearing] {
+        &self.court.hearings
+    }
+
     /// Judges have spoken: a tie lets the objection stand.
-    pub(in crate::world) fn rule(&mut self, objection: usize, upheld: u32, struck: u32) {
-        let Objection { slot, party, .. } = self.objections[objection];
+    pub(in crate::world) fn rule(&mut self, hearing: u32, upheld: u32, struck: u32) {
+        let objection = self.court.hearings[hearing as usize].objection;
+        let Objection { slot, party, .. } = self.court.objections[objection];
         let standing = &mut self.standings[slot.idx()];
         let weight = standing.sitting.weight[party.idx()];
         standing.sitting.pending.take(weight);
@@ -53,15 +93,15 @@ impl World<'_> {
         } else {
             self.standings[slot.idx()].readers.act[party.idx()] = Act::None;
         }
-        self.objections[objection].due = RULED;
+        self.court.objections[objection].due = RULED;
         self.events.push(Event::Judged(party, proposal, stands, upheld + struck));
     }
 
     /// Forgets the hearings of the day.
     pub(in crate::world) fn close_hearings(&mut self) {
-        self.objections.retain(|objection| objection.due != RULED);
-        self.hearings.clear();
-        self.judges.clear();
+        self.court.objections.retain(|objection| objection.due != RULED);
+        self.court.hearings.clear();
+        self.court.judges.clear();
     }
 
     /// Files an objection: struck at once if its grounds are not on the list, else judged or standing.
@@ -91,13 +131,14 @@ impl World<'_> {
         let standing = &mut self.standings[slot.idx()];
         standing.readers.act[party.idx()] = Act::Judged;
         standing.sitting.pending.add(standing.sitting.weight[party.idx()]);
-        self.objections.push(Objection { slot, party, judges, due, ground });
+        self.court.objections.push(Objection { slot, party, judges, due, ground });
         None
     }
 
     /// What is so of an objection, as far as the model knows it: see [`folkmoot_base::rules::objection::Test`].
     fn claims(&self, (party, slot): (PartyId, Slot), ground: Ground) -> objection::Objection {
-        let World { proposals, course, purpose, ideals, .. } = self;
+        let World { proposals, compass, ideals, .. } = self;
+        let (course, purpose) = (compass.course(), compass.purpose());
         let at = self.standings[slot.idx()].proposal.idx();
         let ahead = moved(course, &proposals.step[at]);
         let leads_away = distance_squared(&ahead, purpose) > distance_squared(course, purpose);
@@ -123,16 +164,16 @@ impl World<'_> {
 
     /// Calls the judges of objections whose time has come outside meetings.
     pub(crate) fn call_judges(&mut self) {
-        for objection in 0..self.objections.len() {
-            if self.objections[objection].due <= self.now {
-                let judges = self.objections[objection].judges;
-                let first = self.judges.len();
+        for objection in 0..self.court.objections.len() {
+            if self.court.objections[objection].due <= self.now {
+                let judges = self.court.objections[objection].judges;
+                let first = self.court.judges.len();
                 // On a panel that was drawn for it only those who were drawn judge.
-                let slot = self.objections[objection].slot;
+                let slot = self.court.objections[objection].slot;
                 let drawn = self.scenario.bodies[judges.idx()].drawn.is_some();
                 let sits = |party: PartyId| !drawn || self.standings[slot.idx()].seats(party);
                 for party in self.seats.members(judges).filter(|party| self.parties.active[party.idx()] && sits(*party)) {
-                    self.judges.push(party);
+                    self.court.judges.push(party);
                 }
                 self.swear_in(objection, first);
             }
@@ -141,12 +182,12 @@ impl World<'_> {
 
     /// Puts objections that wait for this body before its meeting. Each takes a slot.
     pub(in crate::world) fn hear_objections(&mut self, body: BodyId, slots: &mut u32) {
-        for objection in 0..self.objections.len() {
-            let waits = self.objections[objection].due == Tick::NEVER && self.objections[objection].judges == body;
+        for objection in 0..self.court.objections.len() {
+            let waits = self.court.objections[objection].due == Tick::NEVER && self.court.objections[objection].judges == body;
             if waits && *slots > 0 {
                 *slots -= 1;
-                let first = self.judges.len();
-                self.judges.extend_from_slice(&self.hall.present);
+                let first = self.court.judges.len();
+                self.court.judges.extend_from_slice(self.hall.present());
                 self.swear_in(objection, first);
             }
         }
@@ -154,7 +195,8 @@ impl World<'_> {
 
     /// Keeps those who may judge: nobody who objected to the proposal, nor its proposer. They read what they judge.
     fn swear_in(&mut self, objection: usize, first: usize) {
-        let World { objections, standings, proposals, judges, desk, hearings, fresh, events, dice, parties, .. } = self;
+        let World { court, standings, proposals, desk, fresh, events, dice, parties, .. } = self;
+        let Court { objections, hearings, judges } = court;
         let minds = Minds { scenario: self.scenario, dice, parties, proposals };
         let slot = objections[objection].slot;
         let standing = &mut standings[slot.idx()];

@@ -5,15 +5,28 @@ use super::World;
 use super::readers::{Act, Marks, Readers};
 use super::sitting::Sitting;
 use super::standing::{Slot, Standing};
+use crate::reuse::Reuse;
 use folkmoot_base::rules::Asks;
 use folkmoot_base::units::{BodyId, PartyId, Ticks};
+
+/// What is chosen from tonight, laid out anew every day before anybody is asked.
+#[derive(Default)]
+pub(in crate::world) struct Shortlist(Vec<Slot>);
+
+impl Shortlist {
+    /// Proposals that are compared with each other lie side by side.
+    pub fn slots(&self) -> &[Slot] {
+        &self.0
+    }
+}
 
 impl World<'_> {
     /// Where a stage ends tomorrow: asks those who have voted once more if ballots may be replaced, and lays out what is chosen from.
     pub(crate) fn ask_again(&mut self) {
+        let mut slate = self.shortlist.0.emptied();
         let tomorrow = self.now + Ticks(1);
-        for at in 0..self.open.len() {
-            let slot = self.open[at];
+        for at in 0..self.docket.open().len() {
+            let slot = self.docket.open()[at];
             let standing = &mut self.standings[slot.idx()];
             let is_doubted = std::mem::take(&mut standing.doubted);
             if !standing.sitting.live {
@@ -30,16 +43,15 @@ impl World<'_> {
                 continue;
             }
             if matches!(mechanism.asks(), Asks::Choice(_)) && mechanism.ends(opened) == tomorrow {
-                self.slate.push(slot);
+                slate.push(slot);
             }
             if mechanism.asks_again() {
                 let voted = |marks: Marks, act| marks.any(Marks::SEATED) && matches!(act, Act::Yes | Act::No | Act::Abstain);
                 self.ask_those(slot, self.seats.row(row).body, voted);
             }
         }
-        let mut slate = std::mem::take(&mut self.slate);
         self.line_up(&mut slate);
-        self.slate = slate;
+        self.shortlist = Shortlist(slate);
     }
 
     /// Members of a body may act again if this is so of them.

@@ -1,10 +1,9 @@
 //! Stages are judged, end and lead on; proposals leave their route.
 
-use super::participation::Closing;
+use super::World;
 use super::readers::Act;
 use super::sitting::{Sitting, end_of};
 use super::standing::{Slot, Standing};
-use super::{Opening, World};
 use crate::event::{Event, Outcome};
 use folkmoot_base::rules::route::{self, Ending, Stage, Step};
 use folkmoot_base::rules::{Asks, Facts, GroupFacts, Mechanism, Memory, Setting};
@@ -20,8 +19,8 @@ impl<'s> World<'s> {
             let opened = self.open_due();
             self.close_rounds();
             let mut ended = false;
-            for at in 0..self.open.len() {
-                let slot = self.open[at];
+            for at in 0..self.docket.open().len() {
+                let slot = self.docket.open()[at];
                 let sitting = self.sitting(slot);
                 if sitting.live && sitting.closes <= self.now {
                     self.shut(slot);
@@ -39,8 +38,8 @@ impl<'s> World<'s> {
     pub(crate) fn judge_touched(&mut self) {
         self.let_pass();
         self.close_hearings();
-        for at in 0..self.open.len() {
-            let slot = self.open[at];
+        for at in 0..self.docket.open().len() {
+            let slot = self.docket.open()[at];
             let sitting = &mut self.standings[slot.idx()].sitting;
             if sitting.live && std::mem::take(&mut sitting.touched) {
                 let Stage { mechanism, lapses_after, .. } = self.stage(slot);
@@ -80,10 +79,7 @@ impl<'s> World<'s> {
         }
         self.stop_reading(slot, morning);
         if let Some(body) = self.seats.row(self.sitting(slot).row).body {
-            let agenda = &mut self.hall.agenda[body.idx()];
-            if let Some(at) = agenda.iter().position(|waiting| *waiting == slot) {
-                agenda.remove(at);
-            }
+            self.hall.take_off_agenda(body, slot);
         }
     }
 
@@ -120,12 +116,12 @@ impl<'s> World<'s> {
             pending: sitting.pending,
             groups,
             tabled: sitting.tabled,
-            usual_turnout: self.usual_turnout[row],
+            usual_turnout: self.participation.usual(row),
             memory: sitting.memory,
             setting: Setting {
                 held: self.is_held(self.proposals.submitted[at]),
                 still: Some(self.seats.row(sitting.row).electorate),
-                in_force: self.in_force[row].approval,
+                in_force: self.hats.approval(row),
                 asked: self.proposals.cost[at],
                 pool: self.treasury.free(),
                 chosen: sitting.chosen,
@@ -147,7 +143,7 @@ impl<'s> World<'s> {
 
     fn end_stage(&mut self, slot: Slot, ending: Ending, next: Tick) {
         self.close_books(slot, next);
-        self.objections.retain(|objection| objection.slot != slot);
+        self.court.dismiss(slot);
         // Bonds of objections that nobody ruled on are paid back.
         self.release_bonds(slot, None, true);
         let stage = self.stage(slot);
@@ -155,9 +151,8 @@ impl<'s> World<'s> {
         let part = self.note_turnout(stage, slot);
         self.standings[slot.idx()].sitting.took_part = part;
         let proposal = self.standings[slot.idx()].proposal;
-        let Sitting { stage: stage_id, row: row_idx, count, objections, electorate, .. } = *self.sitting(slot);
-        let usual_turnout = self.usual_turnout[self.row_of_kind(proposal, stage_id)];
-        self.closings.push(Closing { proposal, stage: stage_id, count, objections, electorate, usual_turnout });
+        let Sitting { stage: stage_id, row: row_idx, .. } = *self.sitting(slot);
+        self.note_closing(stage, slot);
         if ending == Ending::Pass && self.sitting(slot).for_hat {
             self.lift(slot);
         }
@@ -168,7 +163,6 @@ impl<'s> World<'s> {
         let standing = &mut self.standings[slot.idx()];
         standing.sitting.live = false;
         standing.readers.act.fill(Act::None);
-        self.learn_turnout(stage, slot);
         self.events.push(Event::StageEnded(proposal, stage_id, ending));
         let at = proposal.idx();
         let source = &self.scenario.sources[self.proposals.source[at].idx()];
@@ -183,7 +177,7 @@ impl<'s> World<'s> {
         }
         if let Some(takes) = appeal {
             self.settle_loners(slot);
-            self.openings.push(Opening { at: next + takes, proposal, stage: stage_id, paced: true });
+            self.queues.rejoin(proposal, stage_id, next + takes);
             return;
         }
         self.go_on(slot, (stage_id, ending), next);
@@ -203,18 +197,18 @@ impl<'s> World<'s> {
             self.settle_stakes(proposal, Some(stage_id), ending == Ending::Pass);
         }
         match step {
-            Step::Enter(stage) => self.openings.push(Opening { at: next, proposal, stage, paced: false }),
+            Step::Enter(stage) => self.queues.join(proposal, stage, next),
             Step::Escalate(stage) => {
                 self.events.push(Event::Escalated(proposal, stage));
-                self.openings.push(Opening { at: next, proposal, stage, paced: false });
+                self.queues.join(proposal, stage, next);
             }
             Step::Revise(stage, takes) => {
                 self.proposals.revisions[at] += 1;
                 self.proposals.step[at].iter_mut().for_each(|axis| *axis *= CONCESSION);
                 self.events.push(Event::Revised(proposal));
-                self.openings.push(Opening { at: next + takes, proposal, stage, paced: false });
+                self.queues.join(proposal, stage, next + takes);
             }
-            Step::Passed => self.accepted.push(proposal),
+            Step::Passed => self.docket.accept(proposal),
             Step::Rejected => self.decide(proposal, Outcome::Rejected),
             Step::Lapsed => self.decide(proposal, Outcome::Lapsed),
             Step::Withdrawn => self.decide(proposal, Outcome::Withdrawn),

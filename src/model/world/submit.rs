@@ -1,15 +1,15 @@
 //! Where proposals come from: streams of ideas, and what becomes a proposal.
 
+use super::World;
 use super::reading::Minds;
-use super::standing::{Slot, Standing};
+use super::standing::Slot;
 use super::vigilance::Welcome;
-use super::{Opening, World};
 use crate::event::Event;
 use crate::scenario::{MOST_MONEY, Scenario, Source};
 use folkmoot_base::dice::{Dice, Key, Lineage, Purpose, Stream, axes};
 use folkmoot_base::math;
 use folkmoot_base::rules::route::{self, Step};
-use folkmoot_base::units::{MAX_AXES, Money, PartyId, Point, ProposalId, SourceId, Tick, distance_squared, moved};
+use folkmoot_base::units::{MAX_AXES, Money, PartyId, Point, ProposalId, SourceId, Tick};
 
 /// How far a stream of ideas has come.
 #[derive(Clone, Debug)]
@@ -19,8 +19,20 @@ pub(in crate::world) struct Arrivals {
     number: u32,
     /// When it comes, in ticks from the start.
     at: f64,
+    met: (u32, u32),
+}
+
+impl Arrivals {
     /// How many of the source's proposals were stopped, and how many were accepted, with money for them or not.
-    pub met: (u32, u32),
+    pub fn met(&self) -> (u32, u32) {
+        self.met
+    }
+
+    /// Takes in how a decision on one of them ended.
+    pub fn heard(&mut self, stopped: bool) {
+        self.met.0 += u32::from(stopped);
+        self.met.1 += u32::from(!stopped);
+    }
 }
 
 /// What is drawn for each idea of a source.
@@ -116,7 +128,7 @@ impl World<'_> {
     /// `None` when nobody is left to have it.
     fn draw_idea(&mut self, id: SourceId, number: u32) -> Option<Idea> {
         let scenario = self.scenario;
-        let World { seats, parties, teams, ideals, course, arrivals, .. } = self;
+        let World { seats, parties, teams, ideals, compass, arrivals, .. } = self;
         let source = &scenario.sources[id.idx()];
         let mut draw = |purpose| arrivals[id.idx()].dice.draw(purpose, number);
         let cost = Money((source.cost.drawn(|| draw(Purpose::Cost)).clamp(0.0, MOST_MONEY) * Money::MAJOR as f64) as u64);
@@ -136,7 +148,7 @@ impl World<'_> {
                 sd if sd > 0.0 => sd * math::normal_quantile(draw(axes::STEP[axis])),
                 _ => 0.0,
             };
-            step[axis] = reach * (scenario.space.step_share.value() * (target[axis] - course[axis]) + noise);
+            step[axis] = reach * (scenario.space.step_share.value() * (target[axis] - compass.course()[axis]) + noise);
         }
         Some(Idea {
             source: id,
@@ -168,8 +180,7 @@ impl World<'_> {
         let scenario = self.scenario;
         let proposal = ProposalId::at(self.proposals.count());
         let source = &scenario.sources[idea.source.idx()];
-        let ahead = distance_squared(&moved(&self.course, &idea.step), &self.purpose);
-        let course_worth = self.mean_stake * (distance_squared(&self.course, &self.purpose) - ahead);
+        let course_worth = self.compass.worth_of(&idea.step);
         // A hollow package delivers what the rest of its money pays for. It is harmful whatever that is, by as much as it loses.
         let hollow = if diverted > Money(0) { diverted.major() / idea.cost.major() } else { 0.0 };
         let (merit, loss) = (idea.merit * (1.0 - hollow), scenario.value.diversion_loss.0 * hollow);
@@ -206,15 +217,14 @@ impl World<'_> {
 
         let slot = self.take_slot(proposal);
         self.proposals.slot.push(slot);
-        self.open.push(slot);
         self.tell_its_own(slot);
         if let Some(cell) = source.cell() {
             self.teams[cell.idx()].waiting += 1;
         }
         self.events.push(Event::Submitted(proposal));
         match route::begin(&scenario.kinds[source.kind.idx()].route, idea.cost) {
-            Step::Enter(stage) => self.openings.push(Opening { at: self.now, proposal, stage, paced: false }),
-            _ => self.accepted.push(proposal),
+            Step::Enter(stage) => self.queues.join(proposal, stage, self.now),
+            _ => self.docket.accept(proposal),
         }
     }
 
@@ -229,20 +239,5 @@ impl World<'_> {
             let bought = (0..parties.bought.len()).filter(|p| parties.bought[*p]);
             bought.for_each(|p| _ = minds.read(standing, PartyId::at(p)));
         }
-    }
-
-    /// Another proposal may have the place of one that is decided.
-    pub(in crate::world) fn free(&mut self, slot: Slot) {
-        self.standings[slot.idx()].sitting.weight = self.seats.weighed(None);
-        self.free_slots.push(slot);
-    }
-
-    fn take_slot(&mut self, proposal: ProposalId) -> Slot {
-        if let Some(slot) = self.free_slots.pop() {
-            self.standings[slot.idx()].restart(proposal);
-            return slot;
-        }
-        self.standings.push(Standing::new(proposal, self.scenario));
-        Slot(u32::try_from(self.standings.len() - 1).expect("open proposals are counted in u32"))
     }
 }

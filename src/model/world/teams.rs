@@ -13,10 +13,10 @@ pub(in crate::world) const MOTIVATION: (f64, f64) = (0.1, 1.5);
 
 /// A package in a cell's queue.
 #[derive(Clone, Copy, Debug)]
-pub(in crate::world) struct Package {
-    pub proposal: ProposalId,
+struct Package {
+    proposal: ProposalId,
     /// Work left, person-days.
-    pub left: f64,
+    left: f64,
 }
 
 /// A cell.
@@ -28,12 +28,12 @@ pub struct Team {
     pub motivation: f64,
     /// Part of the way to where motivation tends that it goes in a tick.
     pull: f64,
-    pub(in crate::world) queue: VecDeque<Package>,
+    queue: VecDeque<Package>,
     /// Own proposals that wait for a decision.
     pub waiting: u32,
-    pub(in crate::world) decided: u32,
-    pub(in crate::world) decided_locally: u32,
-    pub(in crate::world) overruled: u32,
+    decided: u32,
+    decided_locally: u32,
+    overruled: u32,
     /// Work that the cell could do in the last tick, person-days.
     pub capacity: f64,
     /// Capacity that had no package to go to in the last tick, person-days.
@@ -47,6 +47,11 @@ impl Team {
     pub(in crate::world) fn restart(&mut self, position: Point, cell: &Cell, days: f64) {
         let pull = 1.0 - math::exp(-cell.motivation.rate.value() * days);
         *self = Team { position, motivation: cell.motivation.base.0, pull, queue: self.queue.emptied(), ..Team::default() };
+    }
+
+    /// Queues work of so many person-days.
+    pub(in crate::world) fn take_on(&mut self, proposal: ProposalId, left: f64) {
+        self.queue.push_back(Package { proposal, left });
     }
 
     /// Takes in how a decision on the cell's own proposal ended.
@@ -127,9 +132,6 @@ impl World<'_> {
         let row = proposal.idx();
         self.treasury.spend(self.proposals.cost[row] - self.proposals.diverted[row]);
         self.proposals.completed[row] = self.now;
-        for trust in &mut self.trust {
-            *trust += self.scenario.value.trust_rate.value() * (self.proposals.delivered[row] - *trust);
-        }
         self.events.push(Event::Completed(proposal, cell));
         self.forgive(proposal);
         self.earn_reputation(proposal, cell);

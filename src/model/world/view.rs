@@ -5,7 +5,7 @@ use super::readers::Marks;
 use super::standing::{Slot, Standing};
 use super::submit::Idea;
 use super::vigilance::typical_loss;
-use super::{Hearing, Judging, Objection, Parties, World};
+use super::{Hearing, Judging, Parties, World};
 use crate::scenario::Group;
 use folkmoot_base::dice::Purpose;
 use folkmoot_base::math;
@@ -95,14 +95,14 @@ impl<'w> View<'w> {
 
     /// An open proposal, for those who look at it.
     pub fn matter(&self, slot: Slot) -> Matter<'w> {
-        let World { standings, proposals, course, .. } = self.world;
+        let World { standings, proposals, compass, .. } = self.world;
         let standing = &standings[slot.idx()];
         let at = standing.proposal.idx();
         Matter {
             slot,
             asks: self.world.stage(slot).mechanism.asks(),
             standing,
-            ahead: moved(course, &proposals.step[at]),
+            ahead: moved(compass.course(), &proposals.step[at]),
             risk: proposals.risk[at],
             merit: proposals.merit[at],
             loss: proposals.loss[at],
@@ -117,7 +117,7 @@ impl<'w> View<'w> {
 
     /// What is chosen from tonight; proposals that are compared with each other lie side by side.
     pub fn slate(&self) -> &'w [Slot] {
-        &self.world.slate
+        self.world.shortlist.slots()
     }
 
     /// Whether two proposals are on the same ballot.
@@ -148,9 +148,9 @@ impl<'w> View<'w> {
     #[inline]
     pub fn crowd(&self, group: GroupId, source: SourceId) -> Crowd {
         let Group { first, tolerance, stake, rho, .. } = self.world.scenario.groups[group.idx()];
-        let World { parties, trust, .. } = self.world;
+        let World { parties, climate, .. } = self.world;
         let own_benefit = own_benefit(self.world.scenario, group, source);
-        Crowd { tolerance, stake, rho, own_benefit, leads: parties.leads[first.idx()], trust: trust[group.idx()] }
+        Crowd { tolerance, stake, rho, own_benefit, leads: parties.leads[first.idx()], trust: climate.trust()[group.idx()] }
     }
 
     /// How bad a proposal must look before a party objects, units of merit.
@@ -188,7 +188,7 @@ impl<'w> View<'w> {
         let (shared, own) = self.errors(idea.shared_error, 1.0);
         let error = dice.normal(Purpose::Judgement, idea.lineage.0, group.key, group.place_of(idea.proposer).into());
         Sight {
-            course_gain: self.course_gain(idea.proposer, &moved(&self.world.course, &idea.step), crowd.leads),
+            course_gain: self.course_gain(idea.proposer, &moved(self.world.course(), &idea.step), crowd.leads),
             risk: idea.risk,
             trust: expected,
             evidence: evidence(&parties.judging[p], shared + own * error, idea.merit, 0.0),
@@ -204,7 +204,7 @@ impl<'w> View<'w> {
 
     /// What bodies have let pass today, each with its readers: members who know what it is.
     pub fn let_pass(&self) -> impl Iterator<Item = (Slot, impl Iterator<Item = PartyId>)> {
-        self.world.passed.iter().map(move |(slot, body)| {
+        self.world.concerns.passed().iter().map(move |(slot, body)| {
             let readers = &self.world.standings[slot.idx()].readers;
             (*slot, self.members(*body).filter(move |party| readers.has(*party, Marks::READ)))
         })
@@ -221,9 +221,7 @@ impl<'w> View<'w> {
 
     /// What is judged at a hearing, of which proposal, and by whom.
     pub fn hearing(&self, hearing: &Hearing) -> (Ground, Slot, &'w [PartyId]) {
-        let World { objections, judges, .. } = self.world;
-        let Objection { ground, slot, .. } = objections[hearing.objection];
-        (ground, slot, &judges[hearing.first..][..hearing.n_judges])
+        self.world.court.hearing(hearing)
     }
 
     /// Whether a party is behind a proposal: it brought it forward, or works for whoever did. Only insiders know the adversary's, and
@@ -262,7 +260,7 @@ impl<'w> View<'w> {
     #[inline]
     pub fn may_take_notice_back(&self, party: PartyId) -> bool {
         let may = |right: &Exit| right.notice.retractable && self.world.notice_of(party).is_some_and(|notice| !notice.bound);
-        !self.world.notices.is_empty() && may(&self.world.scenario.organisation.exit)
+        !self.world.exits.notices().is_empty() && may(&self.world.scenario.organisation.exit)
     }
 
     /// Parties that may protest, and whether each does. Whoever is on its way out does not.
@@ -286,7 +284,7 @@ impl<'w> View<'w> {
 
     /// How many proposals of a source were stopped and how many accepted, for a proposer who learns from that.
     pub fn acceptance_met(&self, source: SourceId) -> Option<(u32, u32)> {
-        self.world.scenario.sources[source.idx()].anticipates.then(|| self.world.arrivals[source.idx()].met)
+        self.world.scenario.sources[source.idx()].anticipates.then(|| self.world.arrivals[source.idx()].met())
     }
 
     /// Number of chairs of an elected body, held or not.
@@ -333,9 +331,10 @@ impl<'w> View<'w> {
     /// By how much a course that would be `ahead` is nearer to what a party wants; whoever leads gives way to those who pay.
     #[inline(always)]
     fn course_gain(&self, party: PartyId, ahead: &Point, leads: bool) -> f64 {
-        let World { ideals, lean, course, .. } = self.world;
+        let World { ideals, sway, compass, .. } = self.world;
+        let course = compass.course();
         if leads {
-            let wish = lean.of(&ideals.of(party));
+            let wish = sway.bend(&ideals.of(party));
             distance_squared(course, &wish) - distance_squared(ahead, &wish)
         } else {
             ideals.nearer(party, course, ahead)

@@ -16,6 +16,7 @@ use super::sitting::Sitting;
 use super::standing::Slot;
 use super::{Parties, World};
 use crate::event::Event;
+use crate::reuse::reusable;
 use crate::scenario::{BodyKind, Pays, Scenario, Source};
 use folkmoot_base::units::{BodyId, Money, PartyId, ProposalId, share_of};
 
@@ -27,7 +28,7 @@ const FORGIVEN: f64 = 0.05;
 
 /// What somebody has lost of its satisfaction over something that is pending.
 #[derive(Clone, Copy, Debug)]
-pub(in crate::world) struct Fear {
+struct Fear {
     proposal: ProposalId,
     party: PartyId,
     felt: f64,
@@ -46,6 +47,28 @@ pub(in crate::world) struct Welcome {
 /// What readers expect a typical theft to lose, units of merit.
 pub(in crate::world) fn typical_loss(scenario: &Scenario) -> f64 {
     TYPICAL * scenario.value.diversion_loss.0
+}
+
+/// What people fear, and what they may talk of tonight.
+#[derive(Default)]
+pub(in crate::world) struct Concerns {
+    /// In order of proposal and party.
+    fears: Vec<Fear>,
+    passed: Vec<(Slot, BodyId)>,
+}
+
+reusable!(Concerns: fears, passed);
+
+impl Concerns {
+    /// Forgets what passed yesterday.
+    pub fn begin_tick(&mut self) {
+        self.passed.clear();
+    }
+
+    /// What bodies have let pass today.
+    pub fn passed(&self) -> &[(Slot, BodyId)] {
+        &self.passed
+    }
 }
 
 impl World<'_> {
@@ -70,10 +93,10 @@ impl World<'_> {
     /// People trust a party less, and doubt whatever else it has asked for: whoever has let that pass in silence looks at it again.
     fn distrust(&mut self, party: PartyId, by: f64) {
         let by = by.min(1.0);
-        let World { parties, proposals, standings, open, .. } = self;
+        let World { parties, proposals, standings, docket, .. } = self;
         let distrust = &mut parties.distrust[party.idx()];
         *distrust += (1.0 - *distrust) * by;
-        for slot in open.iter().filter(|_| by > 0.0) {
+        for slot in docket.open().iter().filter(|_| by > 0.0) {
             let standing = &mut standings[slot.idx()];
             let at = standing.proposal.idx();
             if proposals.proposer[at] == party {
@@ -110,12 +133,12 @@ impl World<'_> {
         let felt = law.reaction.0 * self.scenario.value.diversion_loss.0 * taken;
         let Parties { satisfaction, bought, .. } = &mut self.parties;
         satisfaction.iter_mut().zip(bought).filter(|(_, bought)| !**bought).for_each(|(satisfaction, _)| *satisfaction -= felt);
-        self.fears.retain(|fear| {
+        self.concerns.fears.retain(|fear| {
             let is_his = fear.proposal == proposal;
             satisfaction[fear.party.idx()] += if is_his { fear.felt.min(felt) } else { 0.0 };
             !is_his
         });
-        self.stirred = true;
+        self.climate.stir();
     }
 
     /// Somebody has read what only time can stop any more, and thinks ill of it.
@@ -124,15 +147,15 @@ impl World<'_> {
     pub(in crate::world) fn dread(&mut self, party: PartyId, slot: Slot, bad: f64) {
         let proposal = self.standings[slot.idx()].proposal;
         let felt = self.scenario.organisation.vigilance.reaction.0 * self.proposals.stakes[proposal.idx()] * bad;
-        let place = self.fears.binary_search_by_key(&(proposal, party), |fear| (fear.proposal, fear.party));
-        let more = felt - place.map_or(0.0, |before| self.fears[before].felt);
+        let place = self.concerns.fears.binary_search_by_key(&(proposal, party), |fear| (fear.proposal, fear.party));
+        let more = felt - place.map_or(0.0, |before| self.concerns.fears[before].felt);
         if more > 0.0 {
             self.parties.satisfaction[party.idx()] -= more;
             match place {
-                Ok(before) => self.fears[before].felt = felt,
-                Err(place) => self.fears.insert(place, Fear { proposal, party, felt }),
+                Ok(before) => self.concerns.fears[before].felt = felt,
+                Err(place) => self.concerns.fears.insert(place, Fear { proposal, party, felt }),
             }
-            self.stirred = true;
+            self.climate.stir();
         }
     }
 
@@ -142,7 +165,7 @@ impl World<'_> {
         if is_executed && self.proposals.diverted[proposal.idx()] > Money(0) {
             return;
         }
-        let World { fears, parties, .. } = self;
+        let World { concerns: Concerns { fears, .. }, parties, .. } = self;
         fears.retain(|fear| {
             let is_over = fear.proposal == proposal;
             parties.satisfaction[fear.party.idx()] += if is_over && !is_executed { fear.felt } else { 0.0 };
@@ -169,6 +192,6 @@ impl World<'_> {
         if at_meeting {
             self.read_minutes(slot, body);
         }
-        self.passed.push((slot, body));
+        self.concerns.passed.push((slot, body));
     }
 }

@@ -61,7 +61,7 @@ impl World<'_> {
     ///
     /// Oversight holds cells to the purpose, not the calendar: where nobody looks they drift as far as chance takes them.
     pub(in crate::world) fn hold_to_purpose(&mut self, cell: CellId) {
-        let goal = self.lean.of(&self.purpose);
+        let goal = self.sway.bend(self.purpose());
         for (at, goal) in self.teams[cell.idx()].position.iter_mut().zip(goal) {
             *at += self.scenario.cells[cell.idx()].pull_back * (goal - *at);
         }
@@ -71,9 +71,9 @@ impl World<'_> {
     pub(crate) fn drift(&mut self) {
         let scenario = self.scenario;
         let root = math::sqrt(scenario.clock.days_per_tick());
-        let World { walks, purpose, teams, now, .. } = self;
+        let World { walks, compass, teams, now, .. } = self;
         for (axis, walk) in walks.purpose.iter_mut().enumerate() {
-            purpose[axis] += scenario.space.purpose_drift.0 * root * walk.step(*now);
+            compass.drift(axis, scenario.space.purpose_drift.0 * root * walk.step(*now));
         }
         for ((team, cell), walks) in teams.iter_mut().zip(&scenario.cells).zip(&mut walks.cells) {
             for (axis, walk) in walks.iter_mut().enumerate() {
