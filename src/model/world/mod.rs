@@ -45,6 +45,8 @@ mod protest;
 mod queues;
 mod readers;
 mod reading;
+#[cfg(test)]
+mod reference;
 mod representation;
 mod reputation;
 mod rounds;
