@@ -172,10 +172,10 @@ impl<'s> Simulation<'s> {
     }
 
     fn check(&self) {
-        if let Err(broken) = self.world.check() {
+        if let Err(breach) = self.world.check() {
             let Scenario { name, seed, .. } = self.world.scenario();
             let (replicate, tick) = (self.world.replicate(), self.world.now().0);
-            panic!("{broken}: scenario `{name}`, seed {seed}, replicate {replicate}, tick {tick}");
+            panic!("{breach}: scenario `{name}`, seed {seed}, replicate {replicate}, tick {tick}");
         }
     }
 }

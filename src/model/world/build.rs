@@ -27,7 +27,7 @@ impl<'s> World<'s> {
             dice: Dice::new(scenario.seed, replicate),
             compass: Compass::new(scenario),
             unrest: Unrest::new(scenario.organisation.protest);
-            now, pairs, parties, proposals, standings, fresh, events, ideals, seats, offices, trusted, panel, desk, hall,
+            now, pairs, parties, proposals, standings, fresh, events, ideals, seats, offices, delegates, panel, desk, hall,
             arrivals, docket, queues, court, shortlist, rounds, hats, participation, pivotal, treasury, stakes, teams, walks,
             sway, climate, concerns, exits, watch, hidden, schemes
         })
@@ -40,7 +40,7 @@ impl<'s> World<'s> {
             rounds: take(&mut self.rounds).map(Rounds::restarted).or_else(|| Rounds::of(self.scenario)),
             ..emptied!(self as World:
                 parties, proposals, fresh, events, arrivals, court, sway, concerns, exits, watch, hidden;
-                standings, ideals, seats, offices, trusted, panel, desk, hall, docket, queues, shortlist, hats, participation,
+                standings, ideals, seats, offices, delegates, panel, desk, hall, docket, queues, shortlist, hats, participation,
                 pivotal, treasury, stakes, teams, walks, climate;
                 ..World::empty(self.scenario, replicate))
         };
@@ -91,7 +91,7 @@ impl<'s> World<'s> {
     fn populate(&mut self) {
         let scenario = self.scenario;
         let dice = if scenario.people_fixed { Dice::new(scenario.seed, FIXED_PEOPLE) } else { self.dice.clone() };
-        let World { parties, ideals, desk, seats, offices, trusted, .. } = self;
+        let World { parties, ideals, desk, seats, offices, delegates, .. } = self;
         ideals.restart(scenario.space.axes as usize);
         desk.clear();
         parties.make_room(scenario.groups.iter().map(|group| group.count as usize).sum());
@@ -104,7 +104,7 @@ impl<'s> World<'s> {
         seats.restart(scenario);
         seats.lay_out(scenario, parties);
         offices.restart(scenario, |body| seats.n_seats(body));
-        trusted.restart(scenario, &dice);
+        delegates.restart(scenario, &dice);
     }
 }
 

@@ -5,7 +5,7 @@ use super::teams::{MOTIVATION, Team};
 
 /// An invariant that does not hold.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum Broken {
+pub enum Breach {
     /// Money appeared or vanished.
     #[error("the treasury does not balance")]
     Treasury,
@@ -31,33 +31,33 @@ impl World<'_> {
     ///
     /// # Errors
     /// The first invariant that does not hold.
-    pub fn check(&self) -> Result<(), Broken> {
+    pub fn check(&self) -> Result<(), Breach> {
         if !self.treasury.balances() {
-            return Err(Broken::Treasury);
+            return Err(Breach::Treasury);
         }
         if !self.stakes.balance(&self.parties.purse) {
-            return Err(Broken::Stakes);
+            return Err(Breach::Stakes);
         }
         let positions = [self.course(), self.purpose()].into_iter().chain(self.teams.iter().map(|team| &team.position)).flatten();
         if !positions.chain(self.climate.trust()).all(|number| number.is_finite()) {
-            return Err(Broken::NotFinite);
+            return Err(Breach::NotFinite);
         }
         let motivated = |team: &Team| (MOTIVATION.0..=MOTIVATION.1).contains(&team.motivation);
         if !self.teams.iter().all(motivated) {
-            return Err(Broken::Motivation);
+            return Err(Breach::Motivation);
         }
         for slot in self.docket.open() {
             let standing = &self.standings[slot.idx()];
             let acted = standing.sitting.count.cast() + standing.sitting.objections + standing.sitting.pending;
             let entitled = standing.sitting.electorate;
             if standing.sitting.live && (acted.seats > entitled.seats || acted.weight > entitled.weight) {
-                return Err(Broken::Electorate);
+                return Err(Breach::Electorate);
             }
             if self.proposals.outcome[standing.proposal.idx()].is_some() {
-                return Err(Broken::Lost);
+                return Err(Breach::Lost);
             }
         }
         let undecided = self.proposals.count() - self.docket.n_decided();
-        if undecided != self.docket.open().len() { Err(Broken::Lost) } else { Ok(()) }
+        if undecided != self.docket.open().len() { Err(Breach::Lost) } else { Ok(()) }
     }
 }

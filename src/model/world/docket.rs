@@ -48,7 +48,7 @@ impl World<'_> {
     /// Nothing is open, and slots are given out as they would be in a new world.
     pub(in crate::world) fn restart_docket(&mut self) {
         let World { docket, standings, seats, .. } = self;
-        docket.open.iter().for_each(|slot| standings[slot.idx()].sitting.weight = seats.weighed(None));
+        docket.open.iter().for_each(|slot| standings[slot.idx()].sitting.weight = seats.weights(None));
         *docket = emptied!(docket as Docket: open, free, accepted, decided);
         docket.free.extend((0..standings.len()).rev().map(slot_at));
     }
@@ -72,7 +72,7 @@ impl World<'_> {
             return;
         }
         docket.open.retain(|slot| proposals.outcome[standings[slot.idx()].proposal.idx()].is_none());
-        docket.decided.iter().for_each(|slot| standings[slot.idx()].sitting.weight = seats.weighed(None));
+        docket.decided.iter().for_each(|slot| standings[slot.idx()].sitting.weight = seats.weights(None));
         docket.free.append(&mut docket.decided);
     }
 }

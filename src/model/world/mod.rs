@@ -51,6 +51,7 @@ mod representation;
 mod reputation;
 mod rounds;
 mod rulings;
+mod scales;
 mod schemes;
 mod seats;
 mod second_look;
@@ -65,18 +66,17 @@ mod treasury;
 mod view;
 mod vigilance;
 mod walks;
-mod weighed;
 
 pub use apply::Intent;
 pub use capture::Means;
-pub use check::Broken;
+pub use check::Breach;
 pub use ideals::Ideals;
 pub use mood::Reason;
 pub use participation::Closing;
 pub use parties::{Judging, Parties};
 pub use proposals::Proposals;
 pub use rulings::Hearing;
-pub use seats::{Row, Seats};
+pub use seats::{Seats, StageRow};
 pub use standing::Slot;
 pub use submit::Idea;
 pub(crate) use submitted::submitted_by;
@@ -109,7 +109,7 @@ pub struct World<'s> {
     ideals: ideals::Ideals,
     seats: seats::Seats,
     offices: offices::Offices,
-    trusted: representation::Trusted,
+    delegates: representation::Delegates,
     panel: panel::Panel,
     desk: desk::Desk,
     hall: meet::Hall,

@@ -6,7 +6,7 @@
 
 use super::World;
 use super::readers::Marks;
-use super::seats::Run;
+use super::seats::SeatRun;
 use super::standing::Slot;
 use crate::event::Event;
 use folkmoot_base::dice::Purpose;
@@ -57,7 +57,7 @@ impl World<'_> {
     pub(in crate::world) fn keep_chosen(&mut self, slot: Slot, drawn: bool, (body, run): (BodyId, usize), range: Range<usize>) {
         let World { seats, standings, panel, .. } = self;
         let standing = &mut standings[slot.idx()];
-        let Run { first, seat, .. } = seats.runs(body)[run];
+        let SeatRun { first, seat, .. } = seats.runs(body)[run];
         for p in range {
             let party = PartyId::at(p);
             let held = seats.is_held(body, seat + party.0 - first.0);

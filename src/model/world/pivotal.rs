@@ -17,7 +17,7 @@ use std::ops::Range;
 
 /// What is left of a stage's facts without some of those who acted.
 #[derive(Clone, Debug, Default)]
-struct Without {
+struct Counterfactual {
     count: Count,
     objections: Side,
     pending: Side,
@@ -26,7 +26,7 @@ struct Without {
     by_group: bool,
 }
 
-impl Without {
+impl Counterfactual {
     fn start(&mut self, standing: &Standing) {
         self.by_group = standing.sitting.by_group;
         self.count = standing.sitting.count;
@@ -80,38 +80,38 @@ impl Without {
 
 /// What the seats of one run did, by act: in one walk over them, so that single seats are looked at only where one may count.
 #[derive(Clone, Copy, Debug)]
-struct Tally {
+struct Conduct {
     /// Those who did it.
     sums: [Side; Act::ALL.len()],
     /// The heaviest of them.
     heaviest: [Option<(Weight, usize)>; Act::ALL.len()],
 }
 
-impl Tally {
+impl Conduct {
     /// Of the readers in a range who are entitled, or were when they acted.
-    fn of(standing: &Standing, range: Range<usize>) -> Tally {
+    fn of(standing: &Standing, range: Range<usize>) -> Conduct {
         let (first, weights) = (range.start, standing.sitting.weight.of(range.clone()));
-        match standing.sitting.carried.is_empty() {
-            true => Tally::count(&standing.readers, range, |p| Side { seats: 1, weight: weights[p - first] }),
-            false => Tally::count(&standing.readers, range, |p| standing.sitting.carries(p)),
+        match standing.sitting.mandates.is_empty() {
+            true => Conduct::count(&standing.readers, range, |p| Side { seats: 1, weight: weights[p - first] }),
+            false => Conduct::count(&standing.readers, range, |p| standing.sitting.carries(p)),
         }
     }
 
     #[inline]
-    fn count(readers: &Readers, range: Range<usize>, carries: impl Fn(usize) -> Side) -> Tally {
-        let mut tally = Tally { sums: [Side::default(); Act::ALL.len()], heaviest: [None; Act::ALL.len()] };
+    fn count(readers: &Readers, range: Range<usize>, carries: impl Fn(usize) -> Side) -> Conduct {
+        let mut conduct = Conduct { sums: [Side::default(); Act::ALL.len()], heaviest: [None; Act::ALL.len()] };
         // What is heavier than the heaviest so far: the first of equals is kept.
         let mut bars = [Weight(0); Act::ALL.len()];
         let seats = readers.act[range.clone()].iter().zip(&readers.marks[range.clone()]);
         for (p, (act, marks)) in range.zip(seats) {
             let (at, carried) = (*act as usize, carries(p));
-            tally.sums[at] = tally.sums[at] + carried;
+            conduct.sums[at] = conduct.sums[at] + carried;
             if carried.weight >= bars[at] && marks.any(Marks::SEATED) {
                 bars[at] = carried.weight + Weight(1);
-                tally.heaviest[at] = Some((carried.weight, p));
+                conduct.heaviest[at] = Some((carried.weight, p));
             }
         }
-        tally
+        conduct
     }
 
     /// Whether anybody did anything.
@@ -136,24 +136,30 @@ fn acts(stage: &Stage) -> &'static [Act] {
 /// What has been tried within a run of seats, by act: whoever weighs no more than somebody who turned nothing turns nothing, whoever
 /// weighs no less than somebody who turned the stage turns it. No rule gives less weight more to say.
 #[derive(Clone, Copy)]
-struct Tried {
+struct Trials {
     /// Up to these weights, exclusive, nothing turns.
     nothing_below: [Weight; Act::ALL.len()],
     /// From these weights on something does.
     something_from: [Weight; Act::ALL.len()],
 }
 
-impl Tried {
-    const NOTHING: Tried =
-        Tried { nothing_below: [Weight(0); Act::ALL.len()], something_from: [Weight(u64::MAX); Act::ALL.len()] };
+impl Trials {
+    const NOTHING: Trials =
+        Trials { nothing_below: [Weight(0); Act::ALL.len()], something_from: [Weight(u64::MAX); Act::ALL.len()] };
 
     /// Whether anybody may turn the stage, as far as the heaviest of each act tell.
-    fn may_any_turn(&mut self, standing: &Standing, tally: &Tally, acts: &[Act], mut trial: impl FnMut(usize) -> bool) -> bool {
+    fn may_any_turn(
+        &mut self,
+        standing: &Standing,
+        conduct: &Conduct,
+        acts: &[Act],
+        mut trial: impl FnMut(usize) -> bool,
+    ) -> bool {
         let mut turns = |act: &Act| {
-            let heaviest = tally.heaviest[*act as usize];
+            let heaviest = conduct.heaviest[*act as usize];
             heaviest.is_some_and(|(weight, p)| self.turns(*act, weight, || trial(p)))
         };
-        !standing.sitting.carried.is_empty() || acts.iter().any(&mut turns)
+        !standing.sitting.mandates.is_empty() || acts.iter().any(&mut turns)
     }
 
     /// Whether somebody turns nothing, as follows from earlier trials.
@@ -196,7 +202,7 @@ struct Frame<'s> {
 
 impl Frame<'_> {
     /// Whether the proposal would have gone elsewhere, or nowhere.
-    fn differs(&self, without: &Without) -> bool {
+    fn differs(&self, without: &Counterfactual) -> bool {
         let mut facts = Facts {
             count: without.count,
             objections: without.objections,
@@ -216,8 +222,8 @@ impl Frame<'_> {
 /// Kept for its buffers: whoever needs one fills it first.
 #[derive(Default)]
 pub(in crate::world) struct Scratch {
-    without: Without,
-    tallies: Vec<Tally>,
+    without: Counterfactual,
+    conducts: Vec<Conduct>,
 }
 
 impl World<'_> {
@@ -241,20 +247,20 @@ impl World<'_> {
             longest: standing.sitting.latest.since(standing.sitting.opened),
             facts: self.facts(standing, &[]),
         };
-        self.pivotal.tallies.clear();
+        self.pivotal.conducts.clear();
         let row = self.seats.row(standing.sitting.row);
-        self.pivotal.tallies.extend(self.seats.runs(body).iter().map(|run| Tally::of(standing, run.up_to(row.seats))));
+        self.pivotal.conducts.extend(self.seats.runs(body).iter().map(|run| Conduct::of(standing, run.up_to(row.seats))));
         self.note_decisive(&frame, slot);
         self.note_who_could_turn(&frame, slot, body);
     }
 
     /// Notes every party that some other act of its own would have turned the stage by.
     fn note_who_could_turn(&mut self, frame: &Frame, slot: Slot, body: BodyId) {
-        let World { standings, seats, parties, events, pivotal: Scratch { without, tallies }, .. } = self;
+        let World { standings, seats, parties, events, pivotal: Scratch { without, conducts }, .. } = self;
         let standing = &standings[slot.idx()];
         let (row, readers) = (seats.row(standing.sitting.row), &standing.readers);
         let acts = acts(frame.stage);
-        for ((idx, run), tally) in (0..).zip(seats.runs(body)).zip(tallies) {
+        for ((idx, run), conduct) in (0..).zip(seats.runs(body)).zip(conducts) {
             let mut turns_by_another_act = |p: usize| {
                 acts.iter().filter(|act| **act != readers.act[p]).any(|act| {
                     without.start(standing);
@@ -263,14 +269,14 @@ impl World<'_> {
                     frame.differs(without)
                 })
             };
-            let mut tried = Tried::NOTHING;
-            if !tried.may_any_turn(standing, tally, &Act::ALL, &mut turns_by_another_act) {
+            let mut trials = Trials::NOTHING;
+            if !trials.may_any_turn(standing, conduct, &Act::ALL, &mut turns_by_another_act) {
                 continue;
             }
             for p in run.up_to(row.seats) {
                 let (act, weight) = (readers.act[p], standing.sitting.carries(p).weight);
                 let may = || parties.active[p] && readers.marks[p].any(Marks::SEATED) && !standing.sitting.is_spoken_for(p);
-                if !tried.is_hopeless(act, weight) && may() && tried.turns(act, weight, || turns_by_another_act(p)) {
+                if !trials.is_hopeless(act, weight) && may() && trials.turns(act, weight, || turns_by_another_act(p)) {
                     events.push(Event::CouldTurn(PartyId::at(p), standing.proposal));
                 }
             }
@@ -280,26 +286,26 @@ impl World<'_> {
     /// Tells for whom the stage would have led elsewhere if they had not acted: each member, each group, the adversary's
     /// insiders.
     fn note_decisive(&mut self, frame: &Frame, slot: Slot) {
-        let World { standings, parties, events, proposals, pivotal: Scratch { without, tallies }, .. } = self;
+        let World { standings, parties, events, proposals, pivotal: Scratch { without, conducts }, .. } = self;
         let standing = &standings[slot.idx()];
         let (proposal, readers) = (standing.proposal, &standing.readers);
         for (group, run) in (0..).map(GroupId).zip(&standing.sitting.run_of).filter(|(_, run)| **run != NO_RUN) {
-            let tally = &tallies[*run as usize];
-            if !tally.acted() {
+            let conduct = &conducts[*run as usize];
+            if !conduct.acted() {
                 continue;
             }
             without.start(standing);
-            Act::ALL.iter().for_each(|act| without.take(*act, tally.sums[*act as usize], *run));
+            Act::ALL.iter().for_each(|act| without.take(*act, conduct.sums[*act as usize], *run));
             let mut together = frame.differs(without).then_some(Event::GroupDecisive(group, proposal));
             let mut turns = |p: usize| {
                 without.start(standing);
                 without.drop(standing, p, *run);
                 frame.differs(without)
             };
-            let mut tried = Tried::NOTHING;
-            if tried.may_any_turn(standing, tally, &Act::ALL[1..], &mut turns) {
+            let mut trials = Trials::NOTHING;
+            if trials.may_any_turn(standing, conduct, &Act::ALL[1..], &mut turns) {
                 for p in self.scenario.groups[group.idx()].parties().filter(|p| readers.act[*p] != Act::None) {
-                    if tried.turns(readers.act[p], standing.sitting.carries(p).weight, || turns(p)) {
+                    if trials.turns(readers.act[p], standing.sitting.carries(p).weight, || turns(p)) {
                         events.push(Event::Decisive(PartyId::at(p), proposal));
                     }
                     events.extend(together.take());
@@ -323,7 +329,7 @@ impl World<'_> {
 
 #[cfg(test)]
 mod tests {
-    use super::super::sitting::Carried;
+    use super::super::sitting::Mandate;
     use super::*;
     use crate::scenario::Scenario;
     use folkmoot_base::units::ProposalId;
@@ -333,11 +339,11 @@ mod tests {
         let scenario = Scenario::load("../../scenarios/partnership.toml").expect("a shipped scenario");
         let mut standing = Standing::new(ProposalId(0), &scenario);
         let ten = Side { seats: 10, weight: Weight(10) };
-        standing.sitting.carried = vec![Carried { side: ten, spoken_for: false }; 2];
+        standing.sitting.mandates = vec![Mandate { side: ten, spoken_for: false }; 2];
         standing.readers.act[0] = Act::Yes;
         standing.sitting.count.yes = Side { seats: 19, weight: Weight(19) };
         standing.sitting.count.no = Side { seats: 7, weight: Weight(7) };
-        let mut without = Without::default();
+        let mut without = Counterfactual::default();
         without.start(&standing);
         without.drop(&standing, 0, 0);
         without.add(&standing, 0, 0, Act::No);

@@ -8,7 +8,7 @@
 
 use super::World;
 use super::readers::{Act, Marks};
-use super::sitting::Carried;
+use super::sitting::Mandate;
 use super::standing::Slot;
 use crate::reuse::emptied_each;
 use crate::scenario::{Group, Scenario};
@@ -19,15 +19,15 @@ use folkmoot_base::units::PartyId;
 
 /// Whom each party trusts, by kind of decision; empty where that kind represents nobody.
 #[derive(Clone, Debug, Default)]
-pub(in crate::world) struct Trusted {
+pub(in crate::world) struct Delegates {
     by_kind: Vec<Vec<Option<PartyId>>>,
 }
 
-impl Trusted {
+impl Delegates {
     /// Draws who trusts whom.
     pub fn restart(&mut self, scenario: &Scenario, dice: &Dice) {
-        *self = Trusted { by_kind: emptied_each(&mut self.by_kind, scenario.kinds.len()) };
-        for (kind, trusted) in scenario.kinds.iter().zip(&mut self.by_kind) {
+        *self = Delegates { by_kind: emptied_each(&mut self.by_kind, scenario.kinds.len()) };
+        for (kind, delegates) in scenario.kinds.iter().zip(&mut self.by_kind) {
             if kind.route.iter().all(|stage| stage.mechanism.delegation().is_none()) {
                 continue;
             }
@@ -35,20 +35,20 @@ impl Trusted {
             for group in &scenario.groups {
                 let trust = group.trusts.iter().find(|trust| trust.kinds.is_empty() || trust.kinds.contains(&kind.name));
                 let trust = trust.map(|trust| (trust.share.value(), &scenario.groups[trust.to.idx()]));
-                draw(trusted, group, trust, |purpose| dice.stream(purpose, key, group.key, 0));
+                draw(delegates, group, trust, |purpose| dice.stream(purpose, key, group.key, 0));
             }
         }
     }
 }
 
 /// Appends whom each member of a group trusts.
-fn draw(trusted: &mut Vec<Option<PartyId>>, group: &Group, trust: Option<(f64, &Group)>, stream: impl Fn(Purpose) -> Stream) {
+fn draw(delegates: &mut Vec<Option<PartyId>>, group: &Group, trust: Option<(f64, &Group)>, stream: impl Fn(Purpose) -> Stream) {
     let Some((share, whom)) = trust else {
-        trusted.extend((0..group.count).map(|_| None));
+        delegates.extend((0..group.count).map(|_| None));
         return;
     };
     let (mut whether, mut which) = (stream(Purpose::Trusts), stream(Purpose::Trusted));
-    trusted.extend(group.parties().map(|p| {
+    delegates.extend(group.parties().map(|p| {
         let (trusts, chosen) = (whether.uniform() < share, (which.uniform() * f64::from(whom.count)) as u32);
         let party = PartyId(whom.first.0 + chosen.min(whom.count.saturating_sub(1)));
         (trusts && whom.count > 0 && party.idx() != p).then_some(party)
@@ -61,7 +61,7 @@ impl World<'_> {
         for at in 0..self.docket.open().len() {
             let slot = self.docket.open()[at];
             let sitting = self.sitting(slot);
-            if !sitting.live || sitting.carried.is_empty() {
+            if !sitting.live || sitting.mandates.is_empty() {
                 continue;
             }
             if let Some(rule) = self.stage(slot).mechanism.delegation() {
@@ -91,31 +91,31 @@ impl World<'_> {
     /// Counts the ballots of a stage anew, each with what it carries for those who are silent.
     pub(in crate::world) fn count_with_delegates(&mut self, rule: Passing, slot: Slot) {
         let kind = self.kind_of(self.standings[slot.idx()].proposal);
-        let World { standings, seats, trusted, .. } = self;
+        let World { standings, seats, delegates, .. } = self;
         let standing = &mut standings[slot.idx()];
         let Some(body) = seats.row(standing.sitting.row).body else { return };
-        let trusted = &trusted.by_kind[kind.idx()];
-        let mut carried = std::mem::take(&mut standing.sitting.carried);
-        carried.clear();
-        carried.resize(standing.readers.act.len(), Carried::default());
+        let delegates = &delegates.by_kind[kind.idx()];
+        let mut mandates = std::mem::take(&mut standing.sitting.mandates);
+        mandates.clear();
+        mandates.resize(standing.readers.act.len(), Mandate::default());
         let readers = &standing.readers;
         let sits = |p: usize| readers.marks[p].any(Marks::SEATED);
         let votes = |p: usize| sits(p) && matches!(readers.act[p], Act::Yes | Act::No | Act::Abstain);
         // Whoever sat when the stage opened is counted, whatever an election has changed since.
         for party in seats.chairs(body).filter(|party| sits(party.idx())) {
             let p = party.idx();
-            let next = |at: usize| trusted[at].map(PartyId::idx).filter(|next| sits(*next));
+            let next = |at: usize| delegates[at].map(PartyId::idx).filter(|next| sits(*next));
             let Some((voter, hops)) = liquid::follow(p, rule.hops, next, votes) else { continue };
-            carried[p].spoken_for = hops > 0;
-            let side = &mut carried[voter].side;
+            mandates[p].spoken_for = hops > 0;
+            let side = &mut mandates[voter].side;
             side.seats += 1;
             if hops > 0 {
                 side.weight += rule.passed_on(standing.sitting.weight[p], hops);
             }
         }
         let mut count = Count::default();
-        for p in (0..carried.len()).filter(|p| votes(*p)) {
-            let side = &mut carried[p].side;
+        for p in (0..mandates.len()).filter(|p| votes(*p)) {
+            let side = &mut mandates[p].side;
             side.weight = rule.carried(standing.sitting.weight[p], side.weight, standing.sitting.electorate.weight);
             let choice = match readers.act[p] {
                 Act::Yes => &mut count.yes,
@@ -125,6 +125,6 @@ impl World<'_> {
             *choice = *choice + *side;
         }
         standing.sitting.count = count;
-        standing.sitting.carried = carried;
+        standing.sitting.mandates = mandates;
     }
 }

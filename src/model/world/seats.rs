@@ -1,7 +1,7 @@
 //! Who sits in which body, and what each seat weighs in each stage.
 
 use super::Parties;
-use super::weighed::{Scales, Weighed};
+use super::scales::{Scales, WeightTable};
 use crate::reuse::{Reuse, emptied_each};
 use crate::scenario::{Group, Scenario};
 use folkmoot_base::rules::federation::{Federation, Party};
@@ -13,7 +13,7 @@ use std::sync::Arc;
 
 /// Consecutive seats of a body whose holders are consecutive parties of one group.
 #[derive(Clone, Debug)]
-pub struct Run {
+pub struct SeatRun {
     /// The group's row.
     pub group: usize,
     /// First party.
@@ -24,7 +24,7 @@ pub struct Run {
     pub seat: u32,
 }
 
-impl Run {
+impl SeatRun {
     /// The parties of the run.
     pub fn parties(&self) -> Range<usize> {
         self.up_to(u32::MAX)
@@ -43,7 +43,7 @@ impl Run {
 
 /// A stage as it applies to the proposals of one source.
 #[derive(Clone, Debug)]
-pub struct Row {
+pub struct StageRow {
     /// The deciding body; `None` where time alone decides.
     pub body: Option<BodyId>,
     /// Seats of the body that take part.
@@ -51,7 +51,7 @@ pub struct Row {
     /// How they are weighed, and whether the first has the only say: rows of a body that agree in both are the same.
     by: (Weighting, bool),
     /// Which weights are those of their holders.
-    weighed: usize,
+    table: usize,
     /// All seats with their weight.
     pub electorate: Side,
     /// The same, run by run.
@@ -61,11 +61,11 @@ pub struct Row {
 /// Bodies and stages.
 #[derive(Clone, Debug, Default)]
 pub struct Seats {
-    runs: Vec<Vec<Run>>,
+    runs: Vec<Vec<SeatRun>>,
     base: Vec<usize>,
-    rows: Vec<Row>,
+    rows: Vec<StageRow>,
     scales: Scales,
-    n_weighed: usize,
+    n_tables: usize,
     version: u64,
     /// By body and seat: whether it is empty; no entries where nobody is elected.
     vacant: Vec<Vec<bool>>,
@@ -73,7 +73,7 @@ pub struct Seats {
 
 impl Seats {
     /// The runs of seats of a body.
-    pub fn runs(&self, body: BodyId) -> &[Run] {
+    pub fn runs(&self, body: BodyId) -> &[SeatRun] {
         &self.runs[body.idx()]
     }
 
@@ -84,7 +84,7 @@ impl Seats {
 
     /// Everybody with a chair in a body, in seat order; where seats are elected, not all of them hold theirs.
     pub fn chairs(&self, body: BodyId) -> impl Iterator<Item = PartyId> + Clone + '_ {
-        self.runs(body).iter().flat_map(Run::parties).map(PartyId::at)
+        self.runs(body).iter().flat_map(SeatRun::parties).map(PartyId::at)
     }
 
     /// Whether a seat is held: all are, but for elected bodies.
@@ -94,7 +94,7 @@ impl Seats {
 
     /// The members of a body in seat order.
     pub fn members(&self, body: BodyId) -> impl Iterator<Item = PartyId> + Clone + '_ {
-        let held = self.runs(body).iter().flat_map(Run::chairs).filter(move |(seat, _)| self.is_held(body, *seat));
+        let held = self.runs(body).iter().flat_map(SeatRun::chairs).filter(move |(seat, _)| self.is_held(body, *seat));
         held.map(|(_, party)| PartyId::at(party))
     }
 
@@ -128,7 +128,7 @@ impl Seats {
     }
 
     /// A row.
-    pub fn row(&self, row: usize) -> &Row {
+    pub fn row(&self, row: usize) -> &StageRow {
         &self.rows[row]
     }
 
@@ -137,16 +137,16 @@ impl Seats {
     ///
     /// * `active`: by party, whether it is still there.
     pub fn holders<'a>(&'a self, row: usize, active: &'a [bool]) -> impl Iterator<Item = (usize, PartyId, Weight)> + 'a {
-        let Row { body, seats, weighed, .. } = &self.rows[row];
-        let (weighed, roll) = (self.scales.get(*weighed), Roll::of(&self.runs, &self.vacant, *body, active));
+        let StageRow { body, seats, table, .. } = &self.rows[row];
+        let (table, roll) = (self.scales.get(*table), Roll::of(&self.runs, &self.vacant, *body, active));
         roll.seats().filter_map(move |(seat, run, holder)| {
-            holder.map(|party| (run, PartyId::at(party), if seat < *seats { weighed[party] } else { Weight(0) }))
+            holder.map(|party| (run, PartyId::at(party), if seat < *seats { table[party] } else { Weight(0) }))
         })
     }
 
     /// What parties weigh in a row, now; `None`: where nobody is asked.
-    pub(in crate::world) fn weighed(&self, row: Option<usize>) -> Arc<Weighed> {
-        row.map_or_else(|| self.scales.nothing(), |row| Arc::clone(self.scales.get(self.rows[row].weighed)))
+    pub(in crate::world) fn weights(&self, row: Option<usize>) -> Arc<WeightTable> {
+        row.map_or_else(|| self.scales.nothing(), |row| Arc::clone(self.scales.get(self.rows[row].table)))
     }
 
     /// Changes whenever anybody's weight may have changed.
@@ -168,12 +168,12 @@ impl Seats {
             let mut seat = 0;
             for group in &body.groups {
                 let Group { first, count: len, .. } = scenario.groups[group.idx()];
-                runs.push(Run { group: group.idx(), first, len, seat });
+                runs.push(SeatRun { group: group.idx(), first, len, seat });
                 seat += len;
             }
         }
         self.base.clear();
-        self.n_weighed = 0;
+        self.n_tables = 0;
         let mut used = 0;
         for source in &scenario.sources {
             self.base.push(used);
@@ -191,7 +191,7 @@ impl Seats {
         let by = (mechanism.weighting(), mechanism.is_alone() && !drawn);
         if at == self.rows.len() {
             let (electorate, groups) = (Side::default(), Vec::new());
-            self.rows.push(Row { body, seats: 0, by, weighed: 0, electorate, groups });
+            self.rows.push(StageRow { body, seats: 0, by, table: 0, electorate, groups });
         }
         let (done, rest) = self.rows.split_at_mut(at);
         let row = &mut rest[0];
@@ -200,23 +200,23 @@ impl Seats {
             return;
         }
         let roll = Roll::of(&self.runs, &self.vacant, body, &parties.active);
-        (row.body, row.by, row.weighed) = (body, by, self.n_weighed);
-        self.n_weighed += 1;
-        let weighed = self.scales.draft(roll.runs);
-        weigh(weighed, roll, by.0, (parties, scenario.per_hundredth));
+        (row.body, row.by, row.table) = (body, by, self.n_tables);
+        self.n_tables += 1;
+        let table = self.scales.draft(roll.runs);
+        weigh(table, roll, by.0, (parties, scenario.per_hundredth));
         if let Some(federation) = federation {
-            federate(weighed, roll, federation);
+            federate(table, roll, federation);
         }
-        let total: Weight = weighed.all().iter().copied().sum();
-        weighed.all().iter_mut().for_each(|weight| *weight = by.0.capped(*weight, total));
-        row.count(roll, weighed);
-        self.scales.adopt(row.weighed, roll.seats().filter_map(|(_, _, holder)| holder), parties.group.len());
+        let total: Weight = table.all().iter().copied().sum();
+        table.all().iter_mut().for_each(|weight| *weight = by.0.capped(*weight, total));
+        row.count(roll, table);
+        self.scales.adopt(row.table, roll.seats().filter_map(|(_, _, holder)| holder), parties.group.len());
     }
 }
 
-impl Row {
+impl StageRow {
     /// Counts the seats that are held.
-    fn count(&mut self, roll: Roll, weighed: &Weighed) {
+    fn count(&mut self, roll: Roll, table: &WeightTable) {
         self.groups.clear();
         self.groups.resize(roll.runs.len(), GroupFacts::default());
         self.electorate = Side::default();
@@ -224,7 +224,7 @@ impl Row {
         for (seat, idx, holder) in roll.seats() {
             let taken = self.by.1 && self.electorate.seats == 1;
             if let Some(holder) = holder.filter(|_| !taken) {
-                let weight = weighed[holder];
+                let weight = table[holder];
                 self.electorate.add(weight);
                 self.groups[idx].electorate.add(weight);
             }
@@ -235,9 +235,9 @@ impl Row {
     }
 
     /// Another row of the same body, weighed in the same way.
-    fn repeat(&mut self, same: &Row) {
-        let Row { body, seats, by, weighed, electorate, groups } = same;
-        (self.body, self.seats, self.by, self.weighed, self.electorate) = (*body, *seats, *by, *weighed, *electorate);
+    fn repeat(&mut self, same: &StageRow) {
+        let StageRow { body, seats, by, table, electorate, groups } = same;
+        (self.body, self.seats, self.by, self.table, self.electorate) = (*body, *seats, *by, *table, *electorate);
         self.groups.clone_from(groups);
     }
 }
@@ -245,14 +245,14 @@ impl Row {
 /// The seats of a body, and who holds them.
 #[derive(Clone, Copy)]
 struct Roll<'a> {
-    runs: &'a [Run],
+    runs: &'a [SeatRun],
     vacant: &'a [bool],
     active: &'a [bool],
 }
 
 impl<'a> Roll<'a> {
-    fn of(runs: &'a [Vec<Run>], vacant: &'a [Vec<bool>], body: Option<BodyId>, active: &'a [bool]) -> Roll<'a> {
-        let runs: &[Run] = body.map_or(&[], |body| &runs[body.idx()]);
+    fn of(runs: &'a [Vec<SeatRun>], vacant: &'a [Vec<bool>], body: Option<BodyId>, active: &'a [bool]) -> Roll<'a> {
+        let runs: &[SeatRun] = body.map_or(&[], |body| &runs[body.idx()]);
         let vacant = body.and_then(|body| vacant.get(body.idx())).map_or(&[][..], Vec::as_slice);
         Roll { runs, vacant, active }
     }
@@ -269,14 +269,14 @@ impl<'a> Roll<'a> {
     }
 
     /// Seats of a run that are held.
-    fn held(self, run: &Run) -> u32 {
+    fn held(self, run: &SeatRun) -> u32 {
         let held = run.chairs().filter(|(seat, p)| self.holder(*seat, *p).is_some());
         u32::try_from(held.count()).expect("seats are counted in u32")
     }
 }
 
 /// What every seat weighs for itself; one that nobody holds weighs nothing.
-fn weigh(weighed: &mut Weighed, roll: Roll, weighting: Weighting, (parties, per_hundredth): (&Parties, u64)) {
+fn weigh(table: &mut WeightTable, roll: Roll, weighting: Weighting, (parties, per_hundredth): (&Parties, u64)) {
     let mut all = Totals::default();
     if matches!(weighting.basis, Basis::Mixed(_)) {
         roll.seats().filter_map(|(_, _, holder)| holder).for_each(|p| all.add(&parties.holding(p, per_hundredth)));
@@ -284,17 +284,17 @@ fn weigh(weighed: &mut Weighed, roll: Roll, weighting: Weighting, (parties, per_
     let weight =
         |holder: Option<usize>| holder.map_or(Weight(0), |p| weighting.uncapped(&parties.holding(p, per_hundredth), &all));
     for run in roll.runs {
-        let seats = run.chairs().zip(weighed.of_mut(run.parties()));
+        let seats = run.chairs().zip(table.of_mut(run.parties()));
         seats.for_each(|((seat, p), own)| *own = weight(roll.holder(seat, p)));
     }
 }
 
 /// Shares the votes out among groups.
-fn federate(weighed: &mut Weighed, roll: Roll, federation: &Federation) {
+fn federate(table: &mut WeightTable, roll: Roll, federation: &Federation) {
     let seats = roll.runs.iter().map(|run| roll.held(run)).sum();
     let groups = u32::try_from(roll.runs.iter().filter(|run| roll.held(run) > 0).count()).expect("groups are few");
     for (place, run) in roll.runs.iter().enumerate() {
-        let own = weighed.of_mut(run.parties());
+        let own = table.of_mut(run.parties());
         let whole: Weight = own.iter().copied().sum();
         let pot = federation.pot(Party { place, seats: roll.held(run) }, groups, seats);
         own.iter_mut().for_each(|weight| *weight = Federation::part(pot, *weight, whole));

@@ -4,7 +4,7 @@
 //! here, but in [`super::standing::Standing`].
 
 use super::Seats;
-use super::weighed::Weighed;
+use super::scales::WeightTable;
 use crate::reuse::{Reuse, refilled, with_defaults};
 use folkmoot_base::rules::choice::Mark;
 use folkmoot_base::rules::dispute::claim::Claim;
@@ -56,16 +56,16 @@ pub(in crate::world) struct Sitting {
     pub pending: Side,
     pub groups: Vec<GroupFacts>,
     /// What each party weighed when it opened: what is bought or lost later counts from the next stage on.
-    pub weight: Arc<Weighed>,
+    pub weight: Arc<WeightTable>,
     /// By group: its run of seats in the body; [`NO_RUN`] without one.
     pub run_of: Vec<u32>,
     /// By party, where silent seats are represented; else empty.
-    pub carried: Vec<Carried>,
+    pub mandates: Vec<Mandate>,
 }
 
 /// What a ballot carries besides its own seat, and whether somebody else's ballot carries this one.
 #[derive(Clone, Copy, Debug, Default)]
-pub(in crate::world) struct Carried {
+pub(in crate::world) struct Mandate {
     /// With its own.
     pub side: Side,
     /// Whether it is silent and another speaks for it.
@@ -95,39 +95,39 @@ impl Sitting {
             for_hat: matches!(mechanism, Mechanism::Hat(_)),
             by_group: mechanism.counts_groups(),
             electorate: seats.row(row).electorate,
-            ..self.emptied(seats.weighed(Some(row)))
+            ..self.emptied(seats.weights(Some(row)))
         };
         self.groups.extend_from_slice(&seats.row(row).groups);
     }
 
     /// One that has not opened, in the room of this.
-    pub fn emptied(&mut self, weight: Arc<Weighed>) -> Sitting {
+    pub fn emptied(&mut self, weight: Arc<WeightTable>) -> Sitting {
         Sitting {
             ballots: self.ballots.emptied(),
             groups: self.groups.emptied(),
-            carried: self.carried.emptied(),
+            mandates: self.mandates.emptied(),
             ..Sitting::blank(weight, refilled(&mut self.run_of, NO_RUN))
         }
     }
 
     /// Not `Default`, which would allocate for the weights whenever a stage opens.
-    fn blank(weight: Arc<Weighed>, run_of: Vec<u32>) -> Sitting {
+    fn blank(weight: Arc<WeightTable>, run_of: Vec<u32>) -> Sitting {
         with_defaults!(Sitting {
             stage: StageId(0), closes: Tick::NEVER, latest: Tick::NEVER, only_no_from: Tick::NEVER, weight, run_of;
             row, live, opened, stopped, touched, tabled, for_hat, by_group, chosen, ballots, claim, memory, accusers, took_part,
-            electorate, count, objections, pending, groups, carried
+            electorate, count, objections, pending, groups, mandates
         })
     }
 
     /// Whether a party is silent and another speaks for it.
     pub fn is_spoken_for(&self, p: usize) -> bool {
-        self.carried.get(p).is_some_and(|carried| carried.spoken_for)
+        self.mandates.get(p).is_some_and(|mandate| mandate.spoken_for)
     }
 
     /// What the party's act counts for: its own seat, and those that it speaks for.
     pub fn carries(&self, p: usize) -> Side {
-        match self.carried.get(p) {
-            Some(carried) if carried.side.seats > 0 => carried.side,
+        match self.mandates.get(p) {
+            Some(mandate) if mandate.side.seats > 0 => mandate.side,
             Some(_) | None => Side { seats: 1, weight: self.weight[p] },
         }
     }

@@ -14,12 +14,12 @@ use folkmoot_base::units::{CellId, MAX_AXES, Tick};
 const AHEAD: usize = 64;
 
 /// One axis of a walk.
-struct Walk {
+struct RandomWalk {
     stream: Stream,
     steps: [f64; AHEAD],
 }
 
-impl Walk {
+impl RandomWalk {
     /// The step of this tick, standard normal. No tick may be left out.
     fn step(&mut self, now: Tick) -> f64 {
         let at = now.0 as usize % AHEAD;
@@ -34,8 +34,8 @@ impl Walk {
 /// The walks of the purpose by axis, then those of each cell by axis. A walk of no size has none.
 #[derive(Default)]
 pub(in crate::world) struct Walks {
-    purpose: Vec<Walk>,
-    cells: Vec<Vec<Walk>>,
+    purpose: Vec<RandomWalk>,
+    cells: Vec<Vec<RandomWalk>>,
 }
 
 impl Walks {
@@ -45,7 +45,7 @@ impl Walks {
         let begun = |axes: [Purpose; MAX_AXES], key| {
             let streams =
                 axes.into_iter().take(scenario.space.axes as usize).map(move |axis| dice.stream(axis, key, Key::NONE, 0));
-            streams.map(|stream| Walk { stream, steps: [0.0; AHEAD] })
+            streams.map(|stream| RandomWalk { stream, steps: [0.0; AHEAD] })
         };
         if scenario.space.purpose_drift.0 > 0.0 {
             self.purpose.extend(begun(axes::PURPOSE, Key::NONE));
