@@ -2,12 +2,15 @@
 //!
 //! Scenario `n` is the same text on every machine: its choices are uniform numbers at the address (`random scenario`, `n`).
 
+use crate::determinism::shipped;
+use folkmoot::attack::MOVES;
 use folkmoot::dice::{Dice, Key, Purpose};
 use folkmoot::engine::Simulation;
 use folkmoot::metrics::{Columns, Record, Unit};
-use folkmoot::scenario::Scenario;
+use folkmoot::scenario::{MECHANISMS, Scenario};
 use std::fmt::Write;
 use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::sync::LazyLock;
 
 /// How many scenarios run unless `FOLKMOOT_RANDOM_SCENARIOS` says otherwise.
 const SCENARIOS: u64 = 2_000;
@@ -322,23 +325,25 @@ fn next(c: &mut Choices, ending: &str, stage: u32, n_stages: u32) -> String {
     }
 }
 
-/// Mechanisms, the usual ones more often.
-const WORDS: [&str; 14] = [
-    "optimistic",
-    "optimistic",
-    "vote",
-    "vote",
-    "consent",
-    "council",
-    "executive",
-    "timelock",
-    "conviction",
-    "hat",
-    "round",
-    "choice",
-    "dispute",
-    "jury",
-];
+/// A rule or a move as the first shipped scenario that has it writes it: so a new one is drawn without a line here.
+fn as_shipped(key: &str) -> toml::Table {
+    fn find(value: &toml::Value, key: &str) -> Option<toml::Table> {
+        match value {
+            toml::Value::Array(list) => list.iter().find_map(|entry| entry.get(key)?.as_table().cloned()),
+            toml::Value::Table(table) => table.values().find_map(|value| find(value, key)),
+            _ => None,
+        }
+    }
+    static SHIPPED: LazyLock<Vec<toml::Value>> =
+        LazyLock::new(|| shipped().map(|(_, scenario)| toml::from_str(&scenario.resolved).expect("it is TOML")).collect());
+    SHIPPED.iter().find_map(|scenario| find(scenario, key)).unwrap_or_else(|| panic!("no shipped scenario shows `{key}`"))
+}
+
+/// The keys of a shipped rule, decided by this body.
+fn other_rule(key: &str, body: &str) -> String {
+    let entry = |(key, value): (String, toml::Value)| format!("{key} = {}", if key == "body" { body.into() } else { value });
+    as_shipped(key).into_iter().map(entry).collect::<Vec<String>>().join(", ")
+}
 
 /// How a round is shared out.
 const ROUNDS: [&str; 5] = [
@@ -355,7 +360,7 @@ fn mechanism(c: &mut Choices, text: &mut String, decider: &Decider, cast: &Cast)
     let weight = c.pick(&WEIGHTS);
     let curve = if c.chance(0.2) { ", curve = \"square_root\"" } else { "" };
     let cap = if c.chance(0.3) { format!(", cap = {}", c.pick(&["0.1", "0.34", "1"])) } else { String::new() };
-    let word = c.pick(&WORDS);
+    let word = c.pick(&[&["optimistic", "vote"], MECHANISMS].concat());
     let word = if matches!(word, "executive" | "jury") && decider.drawn { "council" } else { word };
     let inside = match word {
         "optimistic" => {
@@ -406,13 +411,14 @@ fn mechanism(c: &mut Choices, text: &mut String, decider: &Decider, cast: &Cast)
         "choice" => choice(c, body, weight),
         "executive" => format!("body = \"{body}\""),
         "dispute" | "jury" => staked(c, word, body),
-        _ => {
+        "timelock" => {
             let held = c.chance(0.3);
             let share = c.pick(&["0", "0.5", "0.95"]);
             let retains = format!(", retains = {{ body = \"{body}\", weight = {weight}, share = {share} }}");
             let retains = if c.chance(0.3) { retains } else { String::new() };
             format!("delay = \"{} days\", held_by_protest = {held}{retains}", c.between(0, 20))
         }
+        _ => other_rule(word, body),
     };
     writeln!(text, "{word} = {{ {inside} }}").expect("strings do not fail");
     word == "timelock"
@@ -456,9 +462,8 @@ fn choice(c: &mut Choices, body: &str, weight: &str) -> String {
 }
 
 #[test]
-fn every_rule_is_drawn() {
-    let forgotten: Vec<&&str> = folkmoot::scenario::MECHANISMS.iter().filter(|key| !WORDS.contains(key)).collect();
-    assert!(forgotten.is_empty(), "teach `mechanism` to write {forgotten:?}");
+fn every_rule_and_every_move_is_shown_by_a_scenario() {
+    MECHANISMS.iter().chain(MOVES).for_each(|key| drop(as_shipped(key)));
 }
 
 /// Who judges objections: no panel that is drawn for other proposals.
@@ -563,27 +568,28 @@ fn adversary(c: &mut Choices, text: &mut String, cast: &Cast) {
     let seats = c.between(1, *count);
     let mut plan = Vec::new();
     for _ in 0..c.between(1, 3) {
-        plan.push(match c.between(0, 2) {
-            0 => format!(
+        plan.push(match c.pick(MOVES) {
+            "self_deal" => format!(
                 "{{ self_deal = {{ share_of_pool = {}, diverted = {}, every = \"{} days\", from = \"{} days\" }} }}",
                 c.pick(&["0.01", "\"5%\"", "1"]),
                 c.pick(&["0.1", "0.77", "1"]),
                 c.between(1, 60),
                 c.between(0, 50)
             ),
-            1 => format!(
+            "flood" => format!(
                 "{{ flood = {{ arrivals = \"{} per day\", size = {}, from = \"{} days\", lasts = \"{} days\" }} }}",
                 c.between(1, 6),
                 c.pick(&["0", "10", "2_000"]),
                 c.between(0, 50),
                 c.between(1, 20)
             ),
-            _ => format!(
+            "buy_weight" => format!(
                 "{{ buy_weight = {{ tokens = {}, price = {}, at = \"{} days\" }} }}",
                 c.pick(&["0.000001", "30", "1_000_000"]),
                 c.pick(&["0", "1", "99.99"]),
                 c.between(0, 50)
             ),
+            key => format!("{{ {key} = {} }}", toml::Value::Table(as_shipped(key))),
         });
     }
     writeln!(text, "[adversary]\ninsiders = {{ group = \"{group}\", seats = {seats} }}\nplan = [{}]", plan.join(", "))

@@ -107,6 +107,9 @@ macro_rules! moves {
             $($(#[$doc])* $tactic($tactic),)*
         }
 
+        /// Keys of all moves.
+        pub const MOVES: &[&str] = &[$(stringify!($key)),*];
+
         impl Move {
             /// Its key in a scenario.
             pub fn key(&self) -> &'static str {
