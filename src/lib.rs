@@ -60,7 +60,7 @@
 //! 5. Nothing in a run depends on clock, thread, environment, hash order or platform maths.
 //! 6. [`engine::Simulation::step`] does not allocate once its buffers have grown.
 //! 7. Money and voting weight are never floats; thresholds are compared exactly.
-//! 8. Metric ids, purposes of dice and events are only ever appended.
+//! 8. Published metrics keep their ids and their order; purposes of dice and events are only ever appended.
 //! 9. Conservation is checked after every tick, in release too.
 //! 10. What is undefined is `None`: an empty cell, never 0.
 //!

@@ -3,6 +3,7 @@
 //! The standard library leaves the precision of `exp`, `ln` and the like open, and links them from the machine. Everything
 //! here is either a call into the pure-Rust libm or arithmetic that IEEE 754 fixes. `clippy.toml` bans the rest.
 
+pub mod fraction;
 pub mod wide;
 
 /// `e` to the power of `x`.

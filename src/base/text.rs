@@ -167,6 +167,12 @@ pub fn quoted(word: &str) -> String {
     if !word.is_empty() && word.chars().all(plain) { word.to_owned() } else { format!("'{}'", word.replace('\'', r"'\''")) }
 }
 
+/// A name as part of an id: lower case, one `_` for whatever is neither a letter nor a digit of ASCII.
+pub fn snake_case(name: &str) -> String {
+    let words = name.split(|c: char| !c.is_ascii_alphanumeric()).filter(|word| !word.is_empty());
+    words.map(str::to_ascii_lowercase).collect::<Vec<String>>().join("_")
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -5,7 +5,7 @@ use super::figures::once;
 use super::line::Line;
 use super::scenario::{self, Edit};
 use crate::plan::called;
-use crate::scenario::{Said, Scenario, said};
+use crate::scenario::{Said, Scenario};
 use crate::text::{capital, count};
 use std::collections::BTreeMap;
 use std::fmt;
@@ -87,7 +87,7 @@ impl Variant {
     /// # Errors
     /// When the file is not as it was.
     pub fn numbers(&self) -> Result<Vec<Said>, Failure> {
-        Ok(said(&self.path, &scenario::with_seed(&self.edits, Some(self.scenario.seed)))?.1)
+        Ok(Scenario::load_with_parameters(&self.path, &scenario::with_seed(&self.edits, Some(self.scenario.seed)))?.1)
     }
 
     /// What it says that another does not, in words: at most so many settings that they can be compared, else how many they are.

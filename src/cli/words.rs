@@ -5,44 +5,12 @@ use super::figures::{aligned, count, full, is_percent, suffix, value};
 use super::telling::wrapped;
 use crate::experiment::RunResults;
 use crate::folder::Finding;
-use crate::metrics::{Column, Unit};
+use crate::metrics::{Column, Topic, Unit};
 use crate::runs::MODEL_VERSION;
 use crate::scenario::Scenario;
 use crate::stats::{Interval, Method, Paired, Summary};
 use serde::{Serialize, Serializer};
 use serde_json::{Value, json};
-
-/// The questions that metrics answer, and the beginnings of the ids that answer them. What none claims goes last. Theft comes first
-/// and by itself: no number of it is mixed with honest mistakes.
-const QUESTIONS: [(&str, &str); 7] = [
-    (THEFT, "drained_ harm_passed_share_adversary captur money_diverted"),
-    ("What went wrong in honest work?", "harm_passed_share_honest good_ unfunded_ decision_skill_honest innovation_"),
-    ("How fast?", "decisions_ delivered_ delivery_ delay_ backlog lapsed_ idle_ governance_ open_at_"),
-    ("Who holds power?", "banzhaf_ shapley_ decisive_ could_flip_ power_ blocking_ gini_ hhi_ theil_ nakamoto_ dependency_"),
-    (
-        "Who takes part, and what is left?",
-        "participation purpose_ funder_ local_ intervention_ motivation cell_ exit run_ runway_ money_ survived ended_ satisfaction_",
-    ),
-    ("How good were decisions, honest and dishonest together?", "harm_ decision_quality decision_skill"),
-    ("And besides?", ""),
-];
-
-/// The question that is left out where nobody attacks.
-const THEFT: &str = "What was taken?";
-
-/// The metrics of a whole organisation that are told unless all are asked for, at most: what a newcomer asks first.
-const FIRST: [&str; 10] = [
-    "harm_passed_share_adversary",
-    "captured",
-    "drained_share",
-    "harm_passed_share_honest",
-    "good_blocked_share",
-    "delay_median_days",
-    "governance_hours_per_decision",
-    "decisive_share_top",
-    "participation",
-    "survived",
-];
 
 /// Metrics that are told with what made them so: the words before that, and the metrics that say it.
 const CAUSES: [(&str, &str, [(&str, &str); 3]); 2] = [
@@ -72,13 +40,12 @@ pub fn in_words(finished: &RunResults, scenario: &Scenario, again: &str, all: bo
     }
     let plain = finished.findings.iter().filter(|finding| finding.metric.is_plain());
     let attacked = scenario.organisation.adversary.is_some();
-    let first = |id: &str| FIRST.contains(&id) && (attacked || QUESTIONS[claimed(id)].0 != THEFT);
-    let told = plain.clone().filter(|finding| all || first(&finding.metric.id));
-    let rows: Vec<(&str, [String; 4])> = told.map(|finding| (finding.metric.id.as_str(), row(finding, finished))).collect();
-    text += &by_question(&rows);
+    let first = |metric: &Column| metric.is_headline && (attacked || metric.topic != Topic::Theft);
+    let told = plain.clone().filter(|finding| all || first(&finding.metric));
+    text += &by_question(told.clone().map(|finding| (finding.metric.topic, row(finding, finished))).collect());
     text += "\n";
     if !all {
-        let (n, of) = (rows.len(), plain.count());
+        let (n, of) = (told.count(), plain.count());
         text += &format!("{n} of {of} metrics; the same command with --resume --all prints them all, without running again.\n");
     }
     text + &format!("Each group and kind of decision has columns of its own in summary.csv.\nAgain: {again}\n")
@@ -94,26 +61,15 @@ pub fn of_one(columns: &[Column], values: &[Option<f64>]) -> String {
         [format!("  {}", column.id), shown.unwrap_or_else(|| "no value".to_owned()), column.definition.clone()]
     };
     let plain = columns.iter().zip(values).filter(|(column, _)| column.is_plain());
-    let rows: Vec<(&str, [String; 3])> = plain.map(|one| (one.0.id.as_str(), row(one))).collect();
-    by_question(&rows)
-}
-
-/// The number of the question that a metric answers.
-fn claimed(id: &str) -> usize {
-    let claims = |(_, starts): &(&str, &str)| starts.split(' ').any(|start| id.starts_with(start));
-    QUESTIONS.iter().position(claims).expect("the last question claims whatever is left")
+    by_question(plain.map(|one| (one.0.topic, row(one))).collect())
 }
 
 /// Rows under the questions that they answer.
-fn by_question<const N: usize>(rows: &[(&str, [String; N])]) -> String {
-    let mut text = String::new();
-    for (idx, (question, _)) in QUESTIONS.iter().enumerate() {
-        let answers: Vec<&[String; N]> = rows.iter().filter(|(id, _)| claimed(id) == idx).map(|(_, row)| row).collect();
-        if !answers.is_empty() {
-            text += &format!("\n{question}\n{}", aligned(answers));
-        }
-    }
-    text
+fn by_question<const N: usize>(mut rows: Vec<(Topic, [String; N])>) -> String {
+    rows.sort_by_key(|(topic, _)| *topic);
+    let section =
+        |rows: &[(Topic, [String; N])]| format!("\n{}\n{}", rows[0].0.question(), aligned(rows.iter().map(|(_, row)| row)));
+    rows.chunk_by(|one, next| one.0 == next.0).map(section).collect()
 }
 
 /// Name, value, interval, what it is.

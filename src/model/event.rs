@@ -2,7 +2,6 @@
 //!
 //! Append only. An event says what happened, never what it means: a metric decides that.
 
-use crate::world::{Means, Reason};
 use folkmoot_base::rules::choice::Mark;
 use folkmoot_base::rules::dual_governance::machine::State;
 use folkmoot_base::rules::optimistic::Ground;
@@ -35,6 +34,34 @@ pub enum Outcome {
     Lapsed,
     /// Given up by its proposer when no revision was left.
     Withdrawn,
+}
+
+/// What weighs most on a party that leaves.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Reason {
+    /// What has been done was worth too little to it.
+    Disappointed,
+    /// The course is too far from what it wants.
+    Estranged,
+    /// Others left.
+    Contagion,
+    /// Those who gave notice before it may leave nothing.
+    Run,
+    /// It was expelled.
+    Expelled,
+}
+
+/// A condition of capture.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Means {
+    /// A harmful proposal chosen by the adversary was executed.
+    Harm,
+    /// The adversary was decisive in a majority of decisions over the stated period.
+    Control,
+    /// Too much money was diverted.
+    Drain,
 }
 
 /// Something that happened in a tick.

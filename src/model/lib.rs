@@ -18,3 +18,5 @@ pub mod event;
 pub mod story;
 
 pub mod metrics;
+
+mod loading;

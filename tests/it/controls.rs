@@ -1,10 +1,11 @@
 //! Scenarios whose outcome is known beforehand: nobody dishonest, and nobody who could object.
 
 use folkmoot::engine::Simulation;
+use folkmoot::event::Means;
 use folkmoot::event::{Event, Outcome};
 use folkmoot::scenario::Scenario;
 use folkmoot::units::Money;
-use folkmoot::world::{Means, World};
+use folkmoot::world::World;
 
 const REPLICATES: u64 = 200;
 

@@ -1,12 +1,14 @@
 //! Same scenario, seed and version: same bytes. The golden hashes also run in debug and on other instruction sets.
 
+use crate::registry::{FAMILIES, METRICS};
 use folkmoot::engine::Simulation;
-use folkmoot::metrics::{Columns, Record};
+use folkmoot::metrics::{Column, Columns, Record};
 use folkmoot::scenario::Scenario;
 use sha2::{Digest, Sha256};
 use std::fmt::Write;
 
-/// A hash of everything that happened in one replicate: every event, the course after every tick, every metric.
+/// A hash of everything that happened in one replicate: every event, the course after every tick, every published metric. A new metric
+/// moves no hash, so that it cannot hide a run that has changed.
 fn story(sim: &mut Simulation, record: &mut Record, columns: &Columns, replicate: u64) -> String {
     sim.reset(replicate);
     record.reset();
@@ -23,7 +25,9 @@ fn story(sim: &mut Simulation, record: &mut Record, columns: &Columns, replicate
         }
         hash.update(&line);
     }
-    for column in columns.all() {
+    let is_published =
+        |column: &&Column| column.family().map_or(METRICS.contains(&column.id.as_str()), |id| FAMILIES.contains(&id));
+    for column in columns.all().filter(is_published) {
         let value = column.value(record).map(f64::to_bits);
         hash.update(format!("{}={value:x?};", column.id));
     }

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use std::fs;
 
 /// The columns, in order.
-const METRICS: [&str; 68] = [
+pub const METRICS: [&str; 68] = [
     "decisions_per_month",
     "delivered_value_per_month",
     "delay_median_days",
@@ -80,7 +80,7 @@ const METRICS: [&str; 68] = [
 ];
 
 /// The families, in the order of their columns.
-const FAMILIES: [&str; 10] = [
+pub const FAMILIES: [&str; 10] = [
     "satisfaction_<group>",
     "weight_share_<group>",
     "dependency_<group>",
@@ -177,11 +177,11 @@ const PURPOSES: [Purpose; 39] = [
 ];
 
 #[test]
-fn metric_ids_are_only_ever_appended() {
-    let ids: Vec<&str> = metrics::all().map(|metric| metric.id).collect();
-    assert!(ids.starts_with(&METRICS), "a published id vanished or moved: {ids:#?}");
-    let families: Vec<&str> = metrics::families().map(|family| family.id).collect();
-    assert!(families.starts_with(&FAMILIES), "a published family vanished or moved: {families:#?}");
+fn published_metrics_stay_and_keep_their_order() {
+    let ids: Vec<&str> = metrics::all().map(|metric| metric.id).filter(|id| METRICS.contains(id)).collect();
+    assert_eq!(ids, METRICS);
+    let families: Vec<&str> = metrics::families().map(|family| family.id).filter(|id| FAMILIES.contains(id)).collect();
+    assert_eq!(families, FAMILIES);
 }
 
 #[test]

@@ -1,5 +1,6 @@
 //! Guards of the house: what a module may name, and how long a file may be.
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -94,4 +95,23 @@ fn files_are_short() {
         .map(|(lines, path)| format!("{}: {lines} lines", path.display()))
         .collect();
     assert!(long.is_empty(), "split by idea: {long:#?}");
+}
+
+/// Between crates the compiler refuses a circle. Within one, modules are taken away that name none of those left, until none is left.
+#[test]
+fn the_modules_of_a_room_form_no_circle() {
+    for room in ["src/base", "src/model", "src/study"] {
+        let mut names: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
+        let first_word = |text: &str| text.chars().take_while(|c| c.is_alphanumeric() || *c == '_').collect::<String>();
+        for path in sources(room) {
+            let module = first_word(&path.strip_prefix(room).expect("it lies in the room").to_string_lossy());
+            let code = code(&path).join(" ");
+            let others: Vec<String> = code.split("crate::").skip(1).map(first_word).filter(|other| *other != module).collect();
+            names.entry(module).or_default().extend(others);
+        }
+        while let Some(lowest) = names.keys().find(|module| !names[*module].iter().any(|other| names.contains_key(other))) {
+            names.remove(&lowest.clone());
+        }
+        assert!(names.is_empty(), "a circle in {room} is among {names:#?}");
+    }
 }

@@ -3,13 +3,13 @@
 use expect_test::{Expect, expect};
 use folkmoot::engine::Simulation;
 use folkmoot::event::{Choice, Event, Outcome};
+use folkmoot::event::{Means, Reason};
 use folkmoot::metrics::{self, Record};
 use folkmoot::rules::optimistic::Ground;
 use folkmoot::rules::route::Ending;
 use folkmoot::scenario::Scenario;
 use folkmoot::story::{self, Focus, Names, Scene, Tallies, Teller, words};
 use folkmoot::units::{BodyId, CellId, GroupId, Money, PartyId, ProposalId, SourceId, StageId, Tick};
-use folkmoot::world::{Means, Reason};
 use serde_json::Value;
 use std::collections::BTreeSet;
 use std::process::{Command, Output};

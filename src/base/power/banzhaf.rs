@@ -1,11 +1,11 @@
 //! Banzhaf power and Coleman's three indices: how often one player turns a coalition, all coalitions equally likely.
 
 use super::census::{Swings, swings};
-use super::fraction::{Fraction, quotient};
 use super::game::Game;
 use super::reduced::Reduced;
 use super::{Estimate, Method, sample};
 use crate::dice::Stream;
+use crate::math::fraction::{Fraction, quotient};
 use num_bigint::BigUint;
 
 /// The indices that rest on swings: coalitions that win with a player and lose without.

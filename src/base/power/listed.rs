@@ -1,8 +1,8 @@
 //! Any rule at all, written out coalition by coalition: for few players, and for the indices of minimal winning coalitions.
 
 use super::census::Swings;
-use super::fraction::Fraction;
 use super::game::Game;
+use crate::math::fraction::Fraction;
 use num_bigint::BigUint;
 
 /// Who wins, for each of the `2^n` coalitions. Bit `i` of a coalition's number says whether player `i` is in.

@@ -32,7 +32,6 @@
 mod banzhaf;
 mod census;
 mod concentration;
-mod fraction;
 mod game;
 mod halves;
 mod heads;
@@ -49,9 +48,9 @@ mod table;
 mod tiered;
 mod wide;
 
+pub use crate::math::fraction::Fraction;
 pub use banzhaf::{Banzhaf, Counts};
 pub use concentration::{Concentration, fewest, largest_first};
-pub use fraction::Fraction;
 pub use game::{Game, GameError};
 pub use jury::{expert_weights, majority_correct, penrose_approximation, penrose_pivot, weighted_correct};
 pub use listed::{Listed, Minimal};

@@ -1,11 +1,11 @@
 //! Shapley-Shubik power: how often one player turns the decision when all join in a random order.
 
 use super::census::{Swings, swings};
-use super::fraction::Fraction;
 use super::game::Game;
 use super::reduced::Reduced;
 use super::{Estimate, Method, sample};
 use crate::dice::Stream;
+use crate::math::fraction::Fraction;
 use num_bigint::BigUint;
 
 /// The probability of being the one who turns the decision, by player in the order of the game.

@@ -1,6 +1,6 @@
 //! Whose first opinion counts how much, when everybody keeps averaging.
 
-use crate::power::Fraction;
+use crate::math::fraction::Fraction;
 
 fn plus(a: &Fraction, b: &Fraction) -> Fraction {
     Fraction::new(&a.num * &b.den + &b.num * &a.den, &a.den * &b.den).expect("no zero below")

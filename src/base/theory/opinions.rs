@@ -70,7 +70,8 @@ fn ended(opinions: &[BigInt], unit: &BigInt, steps: usize) -> Ended {
 
 /// The float next to a quotient of whole numbers of any size.
 fn quotient(num: &BigInt, den: &BigInt) -> f64 {
-    let size = crate::power::Fraction::new(num.magnitude().clone(), den.magnitude().clone()).map_or(0.0, |exact| exact.value());
+    let size =
+        crate::math::fraction::Fraction::new(num.magnitude().clone(), den.magnitude().clone()).map_or(0.0, |exact| exact.value());
     if *num < BigInt::ZERO { -size } else { size }
 }
 

@@ -1,7 +1,7 @@
 //! Accountability, autonomy and context: where the course goes, and where decisions are taken.
 
 use super::quality::share_that;
-use super::{Better, Metric, Unit, Value};
+use super::{Better, Metric, Topic, Unit, Value};
 
 /// See the module.
 pub const METRICS: &[Metric] = &[
@@ -10,6 +10,8 @@ pub const METRICS: &[Metric] = &[
         name: "distance from the purpose",
         unit: Unit::Distance,
         better: Better::Down,
+        topic: Topic::Health,
+        is_headline: false,
         definition: "Mean distance from the course to the purpose.",
         source: "guides: accountability mismatches",
         value: Value::SoFar(|r| r.society.purpose_distance()),
@@ -19,6 +21,8 @@ pub const METRICS: &[Metric] = &[
         name: "decisions taken locally",
         unit: Unit::Share,
         better: Better::Up,
+        topic: Topic::Health,
+        is_headline: false,
         definition: "Share of decisions in which nobody but the proposing cell or body had a say.",
         source: "guides: subsidiarity",
         value: Value::OfRun(|r| share_that(r.decisions(), |l| l.local)),
@@ -28,6 +32,8 @@ pub const METRICS: &[Metric] = &[
         name: "decisions that others blocked",
         unit: Unit::Share,
         better: Better::Neither,
+        topic: Topic::Health,
+        is_headline: false,
         definition: "Share of decisions in which another body blocked the proposal at some stage.",
         source: "guides: operational autonomy",
         value: Value::OfRun(|r| share_that(r.decisions(), |l| l.intervened)),
@@ -37,6 +43,8 @@ pub const METRICS: &[Metric] = &[
         name: "motivation of the cells",
         unit: Unit::Score,
         better: Better::Up,
+        topic: Topic::Health,
+        is_headline: false,
         definition: "Motivation of the cells, 0.1 to 1.5; mean over cells and run.",
         source: "guides: autonomy drives motivation",
         value: Value::SoFar(|r| Some(r.society.cells()?.0)),
@@ -46,6 +54,8 @@ pub const METRICS: &[Metric] = &[
         name: "drift of the cells",
         unit: Unit::Distance,
         better: Better::Down,
+        topic: Topic::Health,
+        is_headline: false,
         definition: "Distance from what the cells work towards to the purpose; mean over cells and run.",
         source: "guides: context gaps",
         value: Value::OfRun(|r| Some(r.society.cells()?.1)),
@@ -55,6 +65,8 @@ pub const METRICS: &[Metric] = &[
         name: "participation",
         unit: Unit::Share,
         better: Better::Up,
+        topic: Topic::Health,
+        is_headline: true,
         definition: "Share of the seats entitled that voted, consented, objected or, in an optimistic stage, read; mean over stages.",
         source: "guides: engagement",
         value: Value::OfRun(|r| r.society.participation()),

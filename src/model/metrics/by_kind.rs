@@ -1,7 +1,7 @@
 //! Families with a column per kind of decision: how long it takes, and how often it is decided.
 
 use super::throughput::{LATELY_DAYS, delays, median};
-use super::{Better, Family, Unit, Value};
+use super::{Better, Family, Topic, Unit, Value};
 
 /// See the module.
 pub const FAMILIES: &[Family] = &[
@@ -10,6 +10,8 @@ pub const FAMILIES: &[Family] = &[
         name: "median wait for <kind> decisions",
         unit: Unit::Days,
         better: Better::Down,
+        topic: Topic::Speed,
+        is_headline: false,
         definition: "Median time from submission to decision of <kind> proposals; at dates: of those decided in the last 90 days.",
         source: "guides: decision bottlenecks",
         value: Value::Apart {
@@ -25,6 +27,8 @@ pub const FAMILIES: &[Family] = &[
         name: "<kind> decisions",
         unit: Unit::Count,
         better: Better::Neither,
+        topic: Topic::Speed,
+        is_headline: false,
         definition: "Proposals of <kind> that left their route.",
         source: "guides: decision bottlenecks",
         value: Value::SoFar(|r, kind| Some(f64::from(r.n_decisions_of[kind]))),

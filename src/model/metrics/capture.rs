@@ -1,7 +1,7 @@
 //! Capture: whether the adversary got what it wanted, when, and what was taken.
 
-use super::{Better, Metric, Record, Unit, Value};
-use crate::world::Means;
+use super::{Better, Metric, Record, Topic, Unit, Value};
+use crate::event::Means;
 use folkmoot_base::units::{Tick, share_of};
 
 /// See the module.
@@ -11,6 +11,8 @@ pub const METRICS: &[Metric] = &[
         name: "captured",
         unit: Unit::YesNo,
         better: Better::Down,
+        topic: Topic::Theft,
+        is_headline: true,
         definition: "Whether a stated condition of capture came true; no value where none is stated or nobody attacks.",
         source: "guides: capture risk",
         value: Value::SoFar(|r| captured(r, None)),
@@ -20,6 +22,8 @@ pub const METRICS: &[Metric] = &[
         name: "captured by harm",
         unit: Unit::YesNo,
         better: Better::Down,
+        topic: Topic::Theft,
+        is_headline: false,
         definition: "Whether a harmful proposal chosen by the adversary was carried out; no value where the scenario does not count that.",
         source: "guides: capture risk",
         value: Value::OfRun(|r| captured(r, Some(Means::Harm))),
@@ -29,6 +33,8 @@ pub const METRICS: &[Metric] = &[
         name: "captured by control",
         unit: Unit::YesNo,
         better: Better::Down,
+        topic: Topic::Theft,
+        is_headline: false,
         definition: "Whether the adversary was decisive in a majority of the decisions of the stated period; no value where none is stated.",
         source: "guides: capture risk",
         value: Value::OfRun(|r| captured(r, Some(Means::Control))),
@@ -38,6 +44,8 @@ pub const METRICS: &[Metric] = &[
         name: "captured by theft",
         unit: Unit::YesNo,
         better: Better::Down,
+        topic: Topic::Theft,
+        is_headline: false,
         definition: "Whether more than the stated share of all money paid in was diverted; no value where none is stated.",
         source: "guides: capture risk",
         value: Value::OfRun(|r| captured(r, Some(Means::Drain))),
@@ -47,6 +55,8 @@ pub const METRICS: &[Metric] = &[
         name: "day of capture",
         unit: Unit::Days,
         better: Better::Up,
+        topic: Topic::Theft,
+        is_headline: false,
         definition: "First day on which a condition of capture was true; runs without capture have no value.",
         source: "guides: capture risk",
         value: Value::OfRun(|r| Some(r.days_between(Tick(0), r.society.captured(None)?))),
@@ -56,6 +66,8 @@ pub const METRICS: &[Metric] = &[
         name: "price of capture",
         unit: Unit::Money,
         better: Better::Up,
+        topic: Topic::Theft,
+        is_headline: false,
         definition: "What the adversary had spent on itself by that day.",
         source: "guides: capture risk",
         value: Value::OfRun(|r| Some(r.society.cost_of_capture?.major())),
@@ -65,6 +77,8 @@ pub const METRICS: &[Metric] = &[
         name: "share of all money stolen",
         unit: Unit::Share,
         better: Better::Down,
+        topic: Topic::Theft,
+        is_headline: true,
         definition: "Money that was taken dishonestly / all money ever paid in.",
         source: "guides: capture risk",
         value: Value::SoFar(|r| share_of(r.society.pool.diverted().major(), r.society.pool.paid_in().major())),

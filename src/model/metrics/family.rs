@@ -6,8 +6,9 @@
 //!
 //! Which columns there are depends on the scenario's names alone, so that every table of a result folder has the same.
 
-use super::{Better, Metric, Record, Unit, all, families};
+use super::{Better, Metric, Record, Topic, Unit, all, families};
 use crate::scenario::Scenario;
+use folkmoot_base::text::snake_case;
 use std::sync::Arc;
 
 /// What a family has one column for.
@@ -52,6 +53,10 @@ pub struct Column {
     pub unit: Unit,
     /// Direction.
     pub better: Better,
+    /// The question that it answers.
+    pub topic: Topic,
+    /// Whether a newcomer asks for it first.
+    pub is_headline: bool,
     /// What it is.
     pub definition: String,
     /// Where the definition comes from.
@@ -76,7 +81,8 @@ impl Column {
     }
 
     fn of<F>(metric: &Metric<F>, id: String, definition: String, reads: Reads) -> Column {
-        Column { id, unit: metric.unit, better: metric.better, definition, source: metric.source, reads }
+        let Metric { unit, better, topic, is_headline, source, .. } = *metric;
+        Column { id, unit, better, topic, is_headline, definition, source, reads }
     }
 
     /// Its value for a whole run; `None` where it is undefined.
@@ -152,12 +158,6 @@ impl Columns {
     pub fn series(&self) -> impl Iterator<Item = &Column> + Clone {
         self.0.iter().filter(|column| column.has_series())
     }
-}
-
-/// A name as part of an id: lower case, one `_` for whatever is neither a letter nor a digit of ASCII.
-pub fn snake_case(name: &str) -> String {
-    let words = name.split(|c: char| !c.is_ascii_alphanumeric()).filter(|word| !word.is_empty());
-    words.map(str::to_ascii_lowercase).collect::<Vec<String>>().join("_")
 }
 
 /// The first column that a name would share with another metric or with one of the names before it.

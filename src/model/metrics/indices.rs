@@ -1,6 +1,6 @@
 //! Power at rest of single parties: what the rules alone let them turn.
 
-use super::{Better, Metric, Unit, Value};
+use super::{Better, Metric, Topic, Unit, Value};
 
 /// See the module.
 pub const METRICS: &[Metric] = &[
@@ -9,6 +9,8 @@ pub const METRICS: &[Metric] = &[
         name: "largest say by the rules (Banzhaf)",
         unit: Unit::Share,
         better: Better::Down,
+        topic: Topic::Power,
+        is_headline: false,
         definition: "Largest share of swings of one party by the rules of the route that the most money is asked on; no value for routes with several bodies.",
         source: "Banzhaf 1965; normalised, of those who object where silence carries",
         value: Value::SoFar(|r| r.weights.largest_indices().0),
@@ -18,6 +20,8 @@ pub const METRICS: &[Metric] = &[
         name: "largest say by the rules (Shapley)",
         unit: Unit::Share,
         better: Better::Down,
+        topic: Topic::Power,
+        is_headline: false,
         definition: "Largest chance of one party to turn the result when seats join in random order, by the rules of the same route.",
         source: "Shapley and Shubik 1954; of those who object where silence carries",
         value: Value::SoFar(|r| r.weights.largest_indices().1),

@@ -24,7 +24,7 @@ mod tally;
 mod throughput;
 mod weights;
 
-pub use family::{Column, Columns, Family, Over, clash, snake_case};
+pub use family::{Column, Columns, Family, Over, clash};
 pub use groups::{Groups, imbalance};
 pub use lineage::Lineage;
 pub use pull::Pull;
@@ -53,6 +53,37 @@ impl Better {
             Better::Up => Some(true),
             Better::Down => Some(false),
             Better::Neither => None,
+        }
+    }
+}
+
+/// What a metric answers; summaries are in this order. Theft comes first and by itself: no number of it is mixed with honest mistakes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Topic {
+    /// What an adversary gets.
+    Theft,
+    /// Both errors in honest work.
+    Errors,
+    /// Throughput and delay.
+    Speed,
+    /// Who can turn decisions, and who does.
+    Power,
+    /// People, purpose and money.
+    Health,
+    /// All decisions together.
+    Quality,
+}
+
+impl Topic {
+    /// As people ask it.
+    pub fn question(self) -> &'static str {
+        match self {
+            Topic::Theft => "What was taken?",
+            Topic::Errors => "What went wrong in honest work?",
+            Topic::Speed => "How fast?",
+            Topic::Power => "Who holds power?",
+            Topic::Health => "Who takes part, and what is left?",
+            Topic::Quality => "How good were decisions, honest and dishonest together?",
         }
     }
 }
@@ -111,7 +142,7 @@ impl Unit {
 
 /// One thing that is measured: by default of the whole organisation.
 pub struct Metric<F = fn(&Record) -> Option<f64>> {
-    /// Id: CSV column, axis, key. Append only.
+    /// Id: CSV column, axis, key. Once published it stays.
     pub id: &'static str,
     /// What people call it, in pictures.
     pub name: &'static str,
@@ -119,6 +150,10 @@ pub struct Metric<F = fn(&Record) -> Option<f64>> {
     pub unit: Unit,
     /// Direction.
     pub better: Better,
+    /// The question that it answers.
+    pub topic: Topic,
+    /// Whether a newcomer asks for it first: it is in the short summary of a run.
+    pub is_headline: bool,
     /// What it is, in one sentence that a newcomer understands.
     pub definition: &'static str,
     /// Where the definition comes from.

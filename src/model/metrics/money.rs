@@ -1,6 +1,6 @@
 //! Money, exit and trust: how long the money lasts, who leaves with it, how everybody is.
 
-use super::{Better, Metric, Record, Unit, Value};
+use super::{Better, Metric, Record, Topic, Unit, Value};
 use folkmoot_base::units::{Tick, share_of};
 
 /// Days within which departures count as one run, and within which a living organisation decides something.
@@ -14,6 +14,8 @@ pub const METRICS: &[Metric] = &[
         name: "members who left",
         unit: Unit::Count,
         better: Better::Down,
+        topic: Topic::Health,
+        is_headline: false,
         definition: "Parties that left.",
         source: "guides: exit rights",
         value: Value::SoFar(|r| Some(r.society.exits.len() as f64)),
@@ -23,6 +25,8 @@ pub const METRICS: &[Metric] = &[
         name: "share of all money that leavers took",
         unit: Unit::Share,
         better: Better::Down,
+        topic: Topic::Health,
+        is_headline: false,
         definition: "Money that leavers took along / all money ever paid in.",
         source: "guides: exit rights",
         value: Value::OfRun(|r| share_of(r.society.pool.returned().major(), r.society.pool.paid_in().major())),
@@ -32,6 +36,8 @@ pub const METRICS: &[Metric] = &[
         name: "most departures in a month",
         unit: Unit::Count,
         better: Better::Down,
+        topic: Topic::Health,
+        is_headline: false,
         definition: "Most departures within 30 days.",
         source: "Diamond and Dybvig 1983",
         value: Value::OfRun(|r| Some(largest_run(r) as f64)),
@@ -41,6 +47,8 @@ pub const METRICS: &[Metric] = &[
         name: "run on the treasury",
         unit: Unit::YesNo,
         better: Better::Down,
+        topic: Topic::Health,
+        is_headline: false,
         definition: "Whether all funders but one, or all, left; no value with fewer than two funders.",
         source: "Diamond and Dybvig 1983",
         value: Value::OfRun(|r| {
@@ -53,6 +61,8 @@ pub const METRICS: &[Metric] = &[
         name: "spread of satisfaction",
         unit: Unit::Score,
         better: Better::Down,
+        topic: Topic::Health,
+        is_headline: false,
         definition: "Spread of satisfaction among those still there, standard deviation.",
         source: "guides: balanced power",
         value: Value::SoFar(|r| Some(r.society.satisfaction?.1)),
@@ -62,6 +72,8 @@ pub const METRICS: &[Metric] = &[
         name: "runway",
         unit: Unit::Days,
         better: Better::Up,
+        topic: Topic::Health,
+        is_headline: false,
         definition: "Uncommitted money, budgets included / mean daily spending so far; no value before the first spending.",
         source: "guides: resource flow",
         value: Value::SoFar(runway),
@@ -71,6 +83,8 @@ pub const METRICS: &[Metric] = &[
         name: "money that reached the work",
         unit: Unit::Share,
         better: Better::Up,
+        topic: Topic::Health,
+        is_headline: false,
         definition: "Money that paid for work or purchases / the same and money that was diverted.",
         source: "guides: resource flow",
         value: Value::OfRun(|r| {
@@ -83,6 +97,8 @@ pub const METRICS: &[Metric] = &[
         name: "survived",
         unit: Unit::YesNo,
         better: Better::Up,
+        topic: Topic::Health,
+        is_headline: true,
         definition: "Whether money, members and decisions (one in the last 90 days) were all still there at the end.",
         source: "guides: organisational evolution",
         value: Value::OfRun(|r| Some(f64::from(!(broke(r) || deserted(r) || silent(r))))),
@@ -96,6 +112,8 @@ pub const MISSING: &[Metric] = &[
         name: "ended without money",
         unit: Unit::YesNo,
         better: Better::Down,
+        topic: Topic::Health,
+        is_headline: false,
         definition: "Whether no uncommitted money was left at the end; no value where nobody ever paid any in.",
         source: "guides: organisational evolution",
         value: Value::OfRun(|r| (r.society.pool.paid_in().0 > 0).then(|| f64::from(broke(r)))),
@@ -105,6 +123,8 @@ pub const MISSING: &[Metric] = &[
         name: "ended without members",
         unit: Unit::YesNo,
         better: Better::Down,
+        topic: Topic::Health,
+        is_headline: false,
         definition: "Whether everybody had left by the end.",
         source: "guides: organisational evolution",
         value: Value::OfRun(|r| Some(f64::from(deserted(r)))),
@@ -114,6 +134,8 @@ pub const MISSING: &[Metric] = &[
         name: "ended without decisions",
         unit: Unit::YesNo,
         better: Better::Down,
+        topic: Topic::Health,
+        is_headline: false,
         definition: "Whether nothing was decided in the last 90 days.",
         source: "guides: organisational evolution",
         value: Value::OfRun(|r| Some(f64::from(silent(r)))),

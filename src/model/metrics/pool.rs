@@ -3,7 +3,7 @@
 //! What was paid in is uncommitted, committed, spent, withdrawn or diverted. Without anybody who pledges there is no treasury, and
 //! none of this has a value.
 
-use super::{Better, Metric, Record, Unit, Value};
+use super::{Better, Metric, Record, Topic, Unit, Value};
 use crate::world::Treasury;
 use folkmoot_base::units::Money;
 
@@ -14,6 +14,8 @@ pub const METRICS: &[Metric] = &[
         name: "money pledged",
         unit: Unit::Money,
         better: Better::Neither,
+        topic: Topic::Health,
+        is_headline: false,
         definition: "Money that funders promised at the start.",
         source: "guides: resource flow",
         value: Value::SoFar(|r| amount(r, |pool| pool.funders().iter().map(|funder| funder.pledged).sum())),
@@ -23,6 +25,8 @@ pub const METRICS: &[Metric] = &[
         name: "money paid in",
         unit: Unit::Money,
         better: Better::Neither,
+        topic: Topic::Health,
+        is_headline: false,
         definition: "Money that funders have paid in so far.",
         source: "guides: resource flow",
         value: Value::SoFar(|r| amount(r, Treasury::paid_in)),
@@ -32,6 +36,8 @@ pub const METRICS: &[Metric] = &[
         name: "free money",
         unit: Unit::Money,
         better: Better::Neither,
+        topic: Topic::Health,
+        is_headline: false,
         definition: "Money not promised to any work, in the common pool and in the cells' budgets.",
         source: "guides: resource flow",
         value: Value::SoFar(|r| amount(r, Treasury::at_hand)),
@@ -41,6 +47,8 @@ pub const METRICS: &[Metric] = &[
         name: "money promised to work",
         unit: Unit::Money,
         better: Better::Neither,
+        topic: Topic::Health,
+        is_headline: false,
         definition: "Money promised to work under way.",
         source: "guides: resource flow",
         value: Value::SoFar(|r| amount(r, Treasury::committed)),
@@ -50,6 +58,8 @@ pub const METRICS: &[Metric] = &[
         name: "money spent on work",
         unit: Unit::Money,
         better: Better::Neither,
+        topic: Topic::Health,
+        is_headline: false,
         definition: "Money that has paid for work done, or for what is bought without a cell's work.",
         source: "guides: resource flow",
         value: Value::SoFar(|r| amount(r, Treasury::spent)),
@@ -59,6 +69,8 @@ pub const METRICS: &[Metric] = &[
         name: "money that leavers took",
         unit: Unit::Money,
         better: Better::Down,
+        topic: Topic::Health,
+        is_headline: false,
         definition: "Money that leavers took along.",
         source: "guides: exit rights",
         value: Value::SoFar(|r| amount(r, Treasury::returned)),
@@ -68,6 +80,8 @@ pub const METRICS: &[Metric] = &[
         name: "money stolen",
         unit: Unit::Money,
         better: Better::Down,
+        topic: Topic::Theft,
+        is_headline: false,
         definition: "Money that went where it should not.",
         source: "guides: capture risk",
         value: Value::SoFar(|r| amount(r, Treasury::diverted)),

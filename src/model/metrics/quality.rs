@@ -2,7 +2,7 @@
 //!
 //! Harm and good are judged by the worth at submission, which no agent ever sees.
 
-use super::{Better, Lineage, Metric, Record, Unit, Value};
+use super::{Better, Lineage, Metric, Record, Topic, Unit, Value};
 use crate::event::Outcome;
 use folkmoot_base::units::share_of;
 
@@ -13,6 +13,8 @@ pub const METRICS: &[Metric] = &[
         name: "harmful proposals passed",
         unit: Unit::Share,
         better: Better::Down,
+        topic: Topic::Quality,
+        is_headline: false,
         definition: "Harmful proposals carried out / harmful proposals submitted.",
         source: "guides: context gaps",
         value: Value::SoFar(|r| harm_passed(r, |_| true)),
@@ -22,6 +24,8 @@ pub const METRICS: &[Metric] = &[
         name: "harmful honest proposals passed",
         unit: Unit::Share,
         better: Better::Down,
+        topic: Topic::Errors,
+        is_headline: true,
         definition: "Honest proposals that do harm and were carried out / honest proposals that do harm.",
         source: "guides: context gaps",
         value: Value::OfRun(|r| harm_passed(r, |l| !l.adversary)),
@@ -31,6 +35,8 @@ pub const METRICS: &[Metric] = &[
         name: "dishonest requests paid",
         unit: Unit::Share,
         better: Better::Down,
+        topic: Topic::Theft,
+        is_headline: true,
         definition: "Dishonest requests that were paid / dishonest requests made; without those that do no harm.",
         source: "guides: capture risk",
         value: Value::OfRun(|r| harm_passed(r, |l| l.adversary)),
@@ -40,6 +46,8 @@ pub const METRICS: &[Metric] = &[
         name: "harm passed, by size",
         unit: Unit::Share,
         better: Better::Down,
+        topic: Topic::Quality,
+        is_headline: false,
         definition: "Harm carried out / harm submitted, by size of the harm.",
         source: "guides: context gaps",
         value: Value::OfRun(|r| {
@@ -53,6 +61,8 @@ pub const METRICS: &[Metric] = &[
         name: "good proposals stopped",
         unit: Unit::Share,
         better: Better::Down,
+        topic: Topic::Errors,
+        is_headline: true,
         definition: "Good proposals that were stopped (rejected, lapsed, withdrawn after revision) / good proposals made.",
         source: "guides: power imbalances",
         value: Value::SoFar(|r| share_that(r.settled().filter(|l| l.good()), Lineage::stopped)),
@@ -62,6 +72,8 @@ pub const METRICS: &[Metric] = &[
         name: "accepted without money",
         unit: Unit::Share,
         better: Better::Down,
+        topic: Topic::Errors,
+        is_headline: false,
         definition: "Share of the accepted proposals for which there was no money.",
         source: "guides: resource flow",
         value: Value::OfRun(|r| {
@@ -74,6 +86,8 @@ pub const METRICS: &[Metric] = &[
         name: "still open at the end",
         unit: Unit::Share,
         better: Better::Neither,
+        topic: Topic::Speed,
+        is_headline: false,
         definition: "Share of the proposals submitted that were still open at the end.",
         source: "guides: decision bottlenecks",
         value: Value::OfRun(|r| share_that(r.after_warm_up(), |l| l.outcome.is_none())),
@@ -83,6 +97,8 @@ pub const METRICS: &[Metric] = &[
         name: "wait of good proposals",
         unit: Unit::Days,
         better: Better::Down,
+        topic: Topic::Errors,
+        is_headline: false,
         definition: "Mean time from submission to decision of good proposals that were carried out.",
         source: "guides: decision bottlenecks",
         value: Value::OfRun(|r| {
@@ -96,6 +112,8 @@ pub const METRICS: &[Metric] = &[
         name: "quality of decisions",
         unit: Unit::Score,
         better: Better::Up,
+        topic: Topic::Quality,
+        is_headline: false,
         definition: "Right decisions less wrong ones, by size / all decisions but unfunded ones: 1 perfect, 0 a coin, -1 always wrong.",
         source: "guides: context gaps; normalised as voter satisfaction efficiency is, between a coin and the truth",
         value: Value::OfRun(|r| {
@@ -109,6 +127,8 @@ pub const METRICS: &[Metric] = &[
         name: "skill of decisions",
         unit: Unit::Score,
         better: Better::Up,
+        topic: Topic::Quality,
+        is_headline: false,
         definition: "Value of what was carried out: 0 is the better of approving and rejecting everything, 1 is perfect.",
         source: "skill score against a naive forecast (Murphy 1988)",
         value: Value::OfRun(|r| skill(r, |_| true)),
@@ -118,6 +138,8 @@ pub const METRICS: &[Metric] = &[
         name: "skill of honest decisions",
         unit: Unit::Score,
         better: Better::Up,
+        topic: Topic::Errors,
+        is_headline: false,
         definition: "The same without the proposals that an adversary chose.",
         source: "skill score against a naive forecast (Murphy 1988)",
         value: Value::OfRun(|r| skill(r, |l| !l.adversary)),
@@ -127,6 +149,8 @@ pub const METRICS: &[Metric] = &[
         name: "bold good proposals carried out",
         unit: Unit::Share,
         better: Better::Up,
+        topic: Topic::Errors,
+        is_headline: false,
         definition: "Good proposals with more than median risk carried out / such proposals submitted.",
         source: "guides: risk mismatches",
         value: Value::OfRun(|r| share_that(r.settled().filter(|l| l.good() && l.risky), Lineage::executed)),

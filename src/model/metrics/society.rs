@@ -2,7 +2,8 @@
 
 use super::Tally;
 use crate::event::Event;
-use crate::world::{Means, Treasury, World};
+use crate::event::Means;
+use crate::world::{Treasury, World};
 use folkmoot_base::units::{Money, Tick, distance_squared, share_of};
 
 /// People and money over one run.

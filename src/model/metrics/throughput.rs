@@ -1,7 +1,7 @@
 //! Throughput and bottlenecks: how fast things are decided and done, and what that takes.
 
 use super::quality::share_that;
-use super::{Better, Lineage, Metric, Record, Unit, Value};
+use super::{Better, Lineage, Metric, Record, Topic, Unit, Value};
 use crate::event::Outcome;
 use folkmoot_base::stats::quantile;
 use folkmoot_base::units::share_of;
@@ -19,6 +19,8 @@ pub const METRICS: &[Metric] = &[
         name: "decisions a month",
         unit: Unit::PerMonth,
         better: Better::Up,
+        topic: Topic::Speed,
+        is_headline: false,
         definition: "Proposals that left their route, per 30 days; at dates: in the 30 days before.",
         source: "guides: decision bottlenecks",
         value: Value::Apart {
@@ -31,6 +33,8 @@ pub const METRICS: &[Metric] = &[
         name: "value delivered a month",
         unit: Unit::MeritPerMonth,
         better: Better::Up,
+        topic: Topic::Speed,
+        is_headline: false,
         definition: "True worth times size of work completed, per 30 days; at dates: in the 30 days before.",
         source: "guides: resource flow",
         value: Value::Apart {
@@ -46,6 +50,8 @@ pub const METRICS: &[Metric] = &[
         name: "median wait for a decision",
         unit: Unit::Days,
         better: Better::Down,
+        topic: Topic::Speed,
+        is_headline: true,
         definition: "Half of the decided proposals were decided within this time of their submission; at dates: those of the last 90 days.",
         source: "guides: decision bottlenecks",
         value: Value::Apart {
@@ -58,6 +64,8 @@ pub const METRICS: &[Metric] = &[
         name: "wait for a decision, nine in ten",
         unit: Unit::Days,
         better: Better::Down,
+        topic: Topic::Speed,
+        is_headline: false,
         definition: "Nine in ten of the decided proposals were decided within this time of their submission.",
         source: "guides: decision bottlenecks",
         value: Value::OfRun(|r| quantile(&sorted(delays(r).map(|(_, days)| days)), 0.9)),
@@ -67,6 +75,8 @@ pub const METRICS: &[Metric] = &[
         name: "longest wait for a decision",
         unit: Unit::Days,
         better: Better::Down,
+        topic: Topic::Speed,
+        is_headline: false,
         definition: "Longest time from submission to decision among decided proposals.",
         source: "guides: decision bottlenecks",
         value: Value::OfRun(|r| delays(r).map(|(_, days)| days).reduce(f64::max)),
@@ -76,6 +86,8 @@ pub const METRICS: &[Metric] = &[
         name: "median wait, open ones included",
         unit: Unit::Days,
         better: Better::Down,
+        topic: Topic::Speed,
+        is_headline: false,
         definition: "Median time from submission to decision, open proposals counted as not yet decided.",
         source: "Kaplan and Meier 1958",
         value: Value::OfRun(|r| censored_quantile(r, 0.5)),
@@ -85,6 +97,8 @@ pub const METRICS: &[Metric] = &[
         name: "wait, nine in ten, open ones included",
         unit: Unit::Days,
         better: Better::Down,
+        topic: Topic::Speed,
+        is_headline: false,
         definition: "Time within which nine in ten proposals are decided, open proposals counted as not yet decided.",
         source: "Kaplan and Meier 1958",
         value: Value::OfRun(|r| censored_quantile(r, 0.9)),
@@ -94,6 +108,8 @@ pub const METRICS: &[Metric] = &[
         name: "median time until work is done",
         unit: Unit::Days,
         better: Better::Down,
+        topic: Topic::Speed,
+        is_headline: false,
         definition: "Median time from submission to completed work, completed work only.",
         source: "guides: resource flow",
         value: Value::OfRun(|r| {
@@ -106,6 +122,8 @@ pub const METRICS: &[Metric] = &[
         name: "proposals waiting",
         unit: Unit::Count,
         better: Better::Down,
+        topic: Topic::Speed,
+        is_headline: false,
         definition: "Proposals in their route: on average since the date before, and over the run.",
         source: "guides: decision bottlenecks",
         value: Value::Apart { run: |r| r.mean_backlog(), at_date: |r| r.backlog_lately() },
@@ -115,6 +133,8 @@ pub const METRICS: &[Metric] = &[
         name: "decisions that nobody took",
         unit: Unit::Share,
         better: Better::Down,
+        topic: Topic::Speed,
+        is_headline: false,
         definition: "Share of decisions that nobody took: no quorum, or no time left.",
         source: "guides: quorum",
         value: Value::OfRun(|r| share_that(r.decisions(), |l| l.outcome == Some(Outcome::Lapsed))),
@@ -124,6 +144,8 @@ pub const METRICS: &[Metric] = &[
         name: "capacity idle while waiting",
         unit: Unit::Share,
         better: Better::Down,
+        topic: Topic::Speed,
+        is_headline: false,
         definition: "Share of the cells' capacity that was unused while a package waited for approval.",
         source: "guides: decision bottlenecks",
         value: Value::OfRun(|r| share_of(r.idle, r.capacity)),
@@ -133,6 +155,8 @@ pub const METRICS: &[Metric] = &[
         name: "hours of governance per decision",
         unit: Unit::Hours,
         better: Better::Down,
+        topic: Topic::Speed,
+        is_headline: true,
         definition: "Hours that people spent on reading, meeting, voting and judging, per decision.",
         source: "guides: context and attention",
         value: Value::OfRun(|r| share_of(r.governing_hours, r.decisions().count() as f64)),

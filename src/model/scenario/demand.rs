@@ -4,10 +4,9 @@
 //! A scenario that is too large is refused at the key that makes it so, before anything runs, and on every machine alike: what a machine
 //! has must not decide what is sound. What the machine at hand cannot hold is refused where runs are dealt out.
 
+use super::expectation::submitted_by;
 use super::{Group, Length, Scenario};
 use crate::attack::Stream as Brings;
-use crate::metrics::Columns;
-use crate::world::submitted_by;
 use folkmoot_base::units::{KindId, Ticks};
 
 /// Memory that one run may be expected to take, bytes. It may take twice that, and has to stay within a gigabyte.
@@ -66,11 +65,10 @@ pub struct Stream {
 }
 
 impl Demand {
-    /// That of a scenario that is sound.
-    pub fn of(scenario: &Scenario) -> Demand {
+    /// That of a scenario that is sound, and has so many metrics at every reporting date.
+    pub(super) fn of(scenario: &Scenario, dated: usize) -> Demand {
         let parties: u64 = scenario.groups.iter().map(|group| u64::from(group.count)).sum();
         let dates = scenario.horizon.0.div_ceil(scenario.report_every.0.max(1));
-        let dated = Columns::of(scenario).series().count();
         let demand = Demand { parties, streams: streams(scenario), dates, dated, memory: [0.0; 3] };
         // Where the pull of funders is measured, everything lives twice.
         let worlds = if scenario.organisation.leverage.measured { 2.0 } else { 1.0 };

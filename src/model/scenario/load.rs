@@ -8,11 +8,21 @@ use std::io::{Error, ErrorKind};
 use std::path::Path;
 use toml_edit::{DocumentMut, Item};
 
+/// What has to be known of the tables that runs will fill.
+pub struct Tables {
+    /// The first column that a group of this name would share with a metric, or with one of the groups before it.
+    pub clash_of_group: fn(&[String], &str) -> Option<String>,
+    /// The same of a kind of decision.
+    pub clash_of_kind: fn(&[String], &str) -> Option<String>,
+    /// Columns that have a value at every reporting date.
+    pub n_series: fn(&Scenario) -> usize,
+}
+
 /// Reads a file after the given edits.
-pub fn load(path: &Path, sets: &[(String, String)]) -> Result<(Scenario, Vec<Problem>), Problems> {
+pub fn load(path: &Path, sets: &[(String, String)], results: &Tables) -> Result<(Scenario, Vec<Problem>), Problems> {
     let shown = path.display().to_string();
     let text = std::fs::read_to_string(path).map_err(|error| unreadable(&shown, &error))?;
-    parse(&shown, &text, path.parent(), sets)
+    parse(&shown, &text, path.parent(), sets, results)
 }
 
 /// Reads a text after the given edits. Tables lie in `folder`; without one they cannot be read.
@@ -21,6 +31,7 @@ pub fn parse(
     text: &str,
     folder: Option<&Path>,
     sets: &[(String, String)],
+    results: &Tables,
 ) -> Result<(Scenario, Vec<Problem>), Problems> {
     let mut document = Document::parse(shown, text)?;
     let mut problems = Vec::new();
@@ -39,7 +50,7 @@ pub fn parse(
     let complete = !problems.iter().any(|problem| problem.severity == Severity::Error);
     resolve::fill(&mut file);
     let name = Path::new(shown).file_stem().map_or_else(String::new, |stem| stem.to_string_lossy().into_owned());
-    let (mut scenario, found) = resolve::resolve(&document, &file, &name, complete);
+    let (mut scenario, found) = resolve::resolve(&document, &file, &name, complete, results);
     problems.extend(found);
     // In the order of the files; what concerns a file as a whole comes first.
     problems.sort_by_key(|problem| (problem.file != shown, problem.file.clone(), problem.span.as_ref().map(|span| span.start)));

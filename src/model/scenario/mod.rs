@@ -4,21 +4,22 @@
 //! How it is written, and where it is wrong, is the business of the other files here.
 
 mod archetype;
-mod asked;
 mod demand;
 mod document;
 mod example;
+pub(crate) mod expectation;
 mod file;
 mod knobs;
-mod load;
+pub(crate) mod load;
+mod parameter;
 mod plain;
 mod preset;
 mod problem;
 mod quantity;
+mod queries;
 mod read;
 mod register;
 mod resolve;
-mod said;
 mod schema;
 mod set;
 mod slip;
@@ -35,11 +36,11 @@ pub use folkmoot_base::dice::Distribution;
 pub use knobs::{Knob, NO_RUN_READS, knobs, places};
 pub use organisation::{Adversary, Budget, Captured, Feelings, Leverage, Organisation, Pays, Protest, Tranches, Vigilance};
 pub use outlook::Outlook;
+pub use parameter::Said;
 pub use preset::{PRESETS, Preset};
 pub use problem::{Problem, Problems, Severity};
 pub use quantity::{Scale, all_shown, number, quantity, shown, thousands_apart};
 pub use resolve::rounded_down;
-pub use said::{Said, said};
 pub use schema::json_schema;
 pub use set::{NONE, UNCHANGED};
 
@@ -62,7 +63,6 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::ops::Range;
-use std::path::Path;
 
 /// Most money that anybody pledges and any proposal asks for, major units. A law that exceeds it in more than one run of a million
 /// is refused.
@@ -132,61 +132,6 @@ pub struct Scenario {
     pub kinds: Vec<Kind>,
     /// The whole file with every default written out; reading it again gives this scenario.
     pub resolved: String,
-}
-
-impl Scenario {
-    /// Reads a scenario from a file; warnings are dropped.
-    ///
-    /// # Errors
-    /// Everything that is wrong with it, each with its place.
-    pub fn load(path: impl AsRef<Path>) -> Result<Scenario, Problems> {
-        Scenario::load_with(path, &[]).map(|(scenario, _)| scenario)
-    }
-
-    /// Reads a scenario from a file after the edits `(path, value)`, with its warnings.
-    ///
-    /// # Errors
-    /// Everything that is wrong with the file or an edit, each with its place.
-    pub fn load_with(path: impl AsRef<Path>, sets: &[(String, String)]) -> Result<(Scenario, Vec<Problem>), Problems> {
-        load::load(path.as_ref(), sets).and_then(that_fits)
-    }
-
-    /// The same where it may ask for too much, which [`Scenario::too_large`] then says.
-    pub fn load_of_any_size(path: &Path, sets: &[(String, String)]) -> Result<Scenario, Problems> {
-        load::load(path, sets).map(|(scenario, _)| scenario)
-    }
-
-    /// Reads a scenario from a text that is called `name`. Tables beside the file cannot be read.
-    ///
-    /// # Errors
-    /// Everything that is wrong with it, each with its place.
-    ///
-    /// ```
-    /// use folkmoot_model::scenario::{PRESETS, Scenario};
-    /// let scenario = Scenario::parse("partnership", PRESETS[0].text)?;
-    /// let again = Scenario::parse("partnership", &scenario.resolved)?;
-    /// assert_eq!(scenario.resolved, again.resolved);
-    /// # Ok::<(), folkmoot_model::scenario::Problems>(())
-    /// ```
-    pub fn parse(name: &str, text: &str) -> Result<Scenario, Problems> {
-        Scenario::parse_with(name, text, &[]).map(|(scenario, _)| scenario)
-    }
-
-    /// Reads a scenario from a text after the edits `(path, value)`, with its warnings.
-    ///
-    /// # Errors
-    /// Everything that is wrong with the text or an edit, each with its place.
-    pub fn parse_with(name: &str, text: &str, sets: &[(String, String)]) -> Result<(Scenario, Vec<Problem>), Problems> {
-        load::parse(name, text, None, sets).and_then(that_fits)
-    }
-}
-
-/// Refuses a scenario that asks for too much.
-fn that_fits((scenario, warnings): (Scenario, Vec<Problem>)) -> Result<(Scenario, Vec<Problem>), Problems> {
-    match scenario.too_large {
-        Some(problem) => Err(Problem::into(*problem)),
-        None => Ok((scenario, warnings)),
-    }
 }
 
 impl Group {

@@ -1,7 +1,7 @@
 //! What can be said before anything is run: whether the cells could do, and the money pay for, everything that they submit.
 
+use super::expectation::submitted_by;
 use super::{Group, Pays, Scenario, Source};
-use crate::world::submitted_by;
 use folkmoot_base::units::CellId;
 
 /// Days in a month, as scenario files count them.

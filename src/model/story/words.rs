@@ -1,8 +1,8 @@
 //! Numbers, names and the enums of a run as a sentence says them.
 
 use crate::event::Outcome;
+use crate::event::{Means, Reason};
 use crate::scenario::thousands_apart;
-use crate::world::{Means, Reason};
 use folkmoot_base::rules::choice::Mark;
 use folkmoot_base::rules::dual_governance::machine::State;
 use folkmoot_base::rules::optimistic::Ground;

@@ -2,13 +2,12 @@
 
 use super::compass::Compass;
 use super::desk::Desk;
-use super::parties::evidence_weights;
 use super::protest::Unrest;
 use super::rounds::Rounds;
-use super::submitted::mean_of_submitted;
 use super::teams::Team;
 use super::{Ideals, Judging, Parties, World};
 use crate::reuse::{emptied, with_defaults};
+use crate::scenario::expectation::{evidence_weights, mean_of_submitted};
 use crate::scenario::{BodyKind, Distribution, Group, Scenario};
 use folkmoot_base::dice::{Dice, Key, Purpose, Stream, axes};
 use folkmoot_base::math;

@@ -1,22 +1,9 @@
 //! Capture: whether the adversary has what it wants, and since when.
 
 use super::World;
-use crate::event::{Event, Outcome};
+use crate::event::{Event, Means, Outcome};
 use crate::reuse::reusable;
 use folkmoot_base::units::Tick;
-use serde::Serialize;
-
-/// A condition of capture.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "snake_case")]
-pub enum Means {
-    /// A harmful proposal chosen by the adversary was executed.
-    Harm,
-    /// The adversary was decisive in a majority of decisions over the stated period.
-    Control,
-    /// Too much money was diverted.
-    Drain,
-}
 
 /// Decisions lately, and those in which the adversary was decisive.
 #[derive(Clone, Debug, Default)]

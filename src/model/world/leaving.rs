@@ -1,9 +1,8 @@
 //! Leaving: notice is given, taken back or runs out; leavers are paid, and their seats are empty.
 
 use super::World;
-use super::mood::Reason;
 use super::readers::Marks;
-use crate::event::Event;
+use crate::event::{Event, Reason};
 use crate::reuse::reusable;
 use crate::scenario::Group;
 use folkmoot_base::rules::exit::{self, Takes};

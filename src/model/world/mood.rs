@@ -1,29 +1,13 @@
 //! Satisfaction: what parties make of completed work, of being overruled and of waiting, and what moves them to leave.
 
 use super::{Parties, World};
+use crate::event::Reason;
 use crate::reuse::emptied;
 use crate::scenario::{BenefitsFrom, Scenario};
 use folkmoot_base::math;
 use folkmoot_base::rules::exit::{self, Takes};
 use folkmoot_base::units::{GroupId, Money, PartyId, ProposalId, Ratio, SourceId, moved};
-use serde::Serialize;
 use std::ops::Range;
-
-/// What weighs most on a party that leaves.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "snake_case")]
-pub enum Reason {
-    /// What has been done was worth too little to it.
-    Disappointed,
-    /// The course is too far from what it wants.
-    Estranged,
-    /// Others left.
-    Contagion,
-    /// Those who gave notice before it may leave nothing.
-    Run,
-    /// It was expelled.
-    Expelled,
-}
 
 /// The parts of `F = S - w_d |y - x|^2 - chi L - phi l`.
 #[derive(Clone, Copy, Debug, PartialEq)]

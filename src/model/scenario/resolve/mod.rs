@@ -33,6 +33,7 @@ use super::demand::{Demand, MOST_RUNS};
 use super::document::Document;
 use super::example::way_out;
 use super::file::{DrawPeople, Length, Number, ScenarioFile};
+use super::load::Tables;
 use super::problem::{Problem, Severity};
 use super::{Scenario, Space};
 use clockwork::Clockwork;
@@ -53,17 +54,24 @@ struct Resolver<'a, 't> {
 }
 
 /// What the filled file means, and what is wrong with it. `complete` tells whether all of it could be read.
-pub fn resolve(document: &Document, file: &ScenarioFile, name: &str, complete: bool) -> (Scenario, Vec<Problem>) {
+pub fn resolve(
+    document: &Document,
+    file: &ScenarioFile,
+    name: &str,
+    complete: bool,
+    results: &Tables,
+) -> (Scenario, Vec<Problem>) {
     let clockwork = Clockwork::new(file.tick);
     let names = Names::of(document);
     let mut resolver = Resolver { document, file, names, clockwork, grain: Grain::default(), problems: Vec::new(), complete };
+    resolver.check_columns(results);
     resolver.check_names();
     let mut scenario = resolver.scenario(name);
     resolver.check_whole(&scenario);
     let Resolver { clockwork, mut problems, .. } = resolver;
     problems.extend(clockwork.problems(document));
     if complete && problems.iter().all(|problem| problem.severity == Severity::Warning) {
-        scenario.demand = Demand::of(&scenario);
+        scenario.demand = Demand::of(&scenario, (results.n_series)(&scenario));
         scenario.too_large = size::too_large(document, file, &scenario).map(Box::new);
     }
     if scenario.organisation.leverage.measured {

@@ -1,9 +1,10 @@
 //! Names and what they stand for. Names count as soon as they are written, whether or not what they name could be read.
 
 use super::Resolver;
-use crate::metrics::{Over, clash, snake_case};
 use crate::scenario::document::Document;
+use crate::scenario::load::Tables;
 use crate::scenario::{Scenario, wording};
+use folkmoot_base::text::snake_case;
 use folkmoot_base::units::{BodyId, CellId, GroupId, KindId};
 use std::collections::BTreeSet;
 
@@ -45,7 +46,6 @@ impl Resolver<'_, '_> {
     /// Names that are taken or reserved.
     pub(super) fn check_names(&mut self) {
         let document = self.document;
-        self.check_columns();
         for section in ["bodies", "cells"] {
             for name in document.names(section).iter().filter(|name| RESERVED_BODIES.contains(&name.as_str())) {
                 let hint = "`own_cell`, `nobody` and `other_members` have a meaning of their own: choose another name";
@@ -87,11 +87,12 @@ impl Resolver<'_, '_> {
     }
 
     /// Names that would leave a column of the tables with two meanings, or with none.
-    fn check_columns(&mut self) {
+    pub(super) fn check_columns(&mut self, results: &Tables) {
         let document = self.document;
         let (mut groups, mut kinds) = (Vec::new(), Vec::new());
         for section in ["people", "cells", "decisions"] {
-            let (over, before) = if section == "decisions" { (Over::Kind, &mut kinds) } else { (Over::Group, &mut groups) };
+            let (clash, before) =
+                if section == "decisions" { (results.clash_of_kind, &mut kinds) } else { (results.clash_of_group, &mut groups) };
             for name in document.names(section) {
                 let path = format!("{section}.{name}");
                 let word = snake_case(&name);
@@ -101,7 +102,7 @@ impl Resolver<'_, '_> {
                 } else if word.is_empty() {
                     let message = format!("expected a name with a letter or digit to call a column after, found `{name}`");
                     self.error_with(&path, message, "use letters of a to z, digits and `_`");
-                } else if let Some(id) = clash(over, before, &name) {
+                } else if let Some(id) = clash(before, &name) {
                     // A cell and a group of one name are refused below, in words of their own.
                     if !before.contains(&name) {
                         let message = format!("the name `{name}` would give the column `{id}` two meanings");

@@ -219,13 +219,14 @@ fn how_many_are_dishonest(scenarios: &[Scenario]) -> Option<Premise> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use folkmoot_model::scenario::{PRESETS, said};
+    use folkmoot_model::scenario::PRESETS;
 
     #[test]
     fn what_shipped_scenarios_assume_is_asked_in_words() {
         for preset in PRESETS {
             let path = format!("../../scenarios/{}.toml", preset.name);
-            let (_, numbers) = said(std::path::Path::new(&path), &[]).unwrap_or_else(|problems| panic!("{problems}"));
+            let (_, numbers) =
+                Scenario::load_with_parameters(std::path::Path::new(&path), &[]).unwrap_or_else(|problems| panic!("{problems}"));
             let is_asked = |path: &str| QUESTIONS.iter().any(|asked| asked.paths.iter().any(|pattern| fits(pattern, path)));
             let left: Vec<&str> =
                 numbers.iter().map(|said| said.path.as_str()).filter(|path| is_assumption(path) && !is_asked(path)).collect();
@@ -264,7 +265,10 @@ mod tests {
 
     #[test]
     fn who_decides_most_is_asked_about_alone() {
-        let read = |name: &str| said(std::path::Path::new(&format!("../../scenarios/{name}.toml")), &[]).expect("it is shipped");
+        let read = |name: &str| {
+            Scenario::load_with_parameters(std::path::Path::new(&format!("../../scenarios/{name}.toml")), &[])
+                .expect("it is shipped")
+        };
         let (scenarios, numbers): (Vec<Scenario>, Vec<Vec<Said>>) =
             ["partnership", "board_approval"].map(read).into_iter().unzip();
         let groups = ["core", "strategic_partners"].map(|name| scenarios[0].groups.iter().position(|group| group.name == name));

@@ -3,7 +3,8 @@
 use crate::error::Error;
 use crate::runs::{Pool, Run, Status, Worker};
 use folkmoot_base::stats::{Paired, mean, paired, quantile};
-use folkmoot_model::metrics::{Columns, snake_case};
+use folkmoot_base::text::snake_case;
+use folkmoot_model::metrics::Columns;
 use folkmoot_model::scenario::Scenario;
 use std::ops::Range;
 use std::sync::atomic::AtomicBool;

@@ -4,7 +4,7 @@ use super::super::Head;
 use crate::folder::series::Spread;
 use crate::folder::{Counts, Date, Finding};
 use folkmoot_base::stats::Summary;
-use folkmoot_model::metrics::snake_case;
+use folkmoot_base::text::snake_case;
 use folkmoot_model::scenario::Scenario;
 use std::collections::BTreeMap;
 

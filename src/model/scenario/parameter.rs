@@ -38,24 +38,25 @@ impl Said {
 /// What says how long and how exactly to look, and nothing of the organisation.
 const NO_ASSUMPTIONS: [&str; 7] = ["schema", "horizon", "tick", "warm_up", "report_every", "replicates", "seed"];
 
-/// Every number of a scenario file after the edits `(path, value)`, with the scenario.
-///
-/// # Errors
-/// Everything that is wrong with the file or an edit.
-pub fn said(path: &Path, sets: &[(String, String)]) -> Result<(Scenario, Vec<Said>), Problems> {
-    let (scenario, _) = load::load(path, sets)?;
-    let shown = path.display().to_string();
-    let text = std::fs::read_to_string(path).map_err(|error| load::unreadable(&shown, &error))?;
-    let mut author = Document::parse(&shown, &text)?;
-    for (path, value) in sets {
-        set::set(&mut author, path, value)?;
+impl Scenario {
+    /// Every number of a scenario that was read from this file after the edits `(path, value)`.
+    ///
+    /// # Errors
+    /// Everything that is wrong with the file or an edit.
+    pub(crate) fn parameters(&self, path: &Path, sets: &[(String, String)]) -> Result<Vec<Said>, Problems> {
+        let shown = path.display().to_string();
+        let text = std::fs::read_to_string(path).map_err(|error| load::unreadable(&shown, &error))?;
+        let mut author = Document::parse(&shown, &text)?;
+        for (path, value) in sets {
+            set::set(&mut author, path, value)?;
+        }
+        let resolved = Document::parse(&shown, &self.resolved)?;
+        let mut numbers = Vec::new();
+        for (key, node) in in_order(&resolved.root).filter(|(key, _)| !NO_ASSUMPTIONS.contains(&key.get_ref().as_ref())) {
+            collect(key.get_ref(), node, &author, &mut numbers);
+        }
+        Ok(numbers)
     }
-    let resolved = Document::parse(&shown, &scenario.resolved)?;
-    let mut numbers = Vec::new();
-    for (key, node) in in_order(&resolved.root).filter(|(key, _)| !NO_ASSUMPTIONS.contains(&key.get_ref().as_ref())) {
-        collect(key.get_ref(), node, &author, &mut numbers);
-    }
-    Ok((scenario, numbers))
 }
 
 fn collect(path: &str, node: &Node, author: &Document, numbers: &mut Vec<Said>) {
@@ -104,8 +105,8 @@ mod tests {
     #[test]
     fn what_the_author_wrote_is_told_from_defaults() {
         let edits = [("people.core.context".to_owned(), "0.5".to_owned())];
-        let (_, numbers) =
-            said(Path::new("../../scenarios/partnership.toml"), &edits).unwrap_or_else(|problems| panic!("{problems}"));
+        let (_, numbers) = Scenario::load_with_parameters(Path::new("../../scenarios/partnership.toml"), &edits)
+            .unwrap_or_else(|problems| panic!("{problems}"));
         let find = |path: &str| numbers.iter().find(|said| said.path == path).unwrap_or_else(|| panic!("no number at `{path}`"));
         for (path, by_author, shown, doubled) in [
             ("people.lead_funder.pledge", true, "700000", "1400000"),

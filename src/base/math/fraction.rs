@@ -38,7 +38,7 @@ impl fmt::Display for Fraction {
 }
 
 /// `num / den` as a float, within one unit in the last place, however big both are. `den` must not be zero.
-pub(super) fn quotient(num: &BigUint, den: &BigUint) -> f64 {
+pub(crate) fn quotient(num: &BigUint, den: &BigUint) -> f64 {
     // Both are brought to where the quotient has 64 or 65 bits: more than a float keeps, and never too big for one.
     let shift = 64 + bits(den) - bits(num);
     let scaled = if shift >= 0 { (num << shift.unsigned_abs()) / den } else { num / (den << shift.unsigned_abs()) };

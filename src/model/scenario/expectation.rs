@@ -1,15 +1,30 @@
 //! What reaches a route before anybody has decided anything: proposers keep back what they do not like themselves.
 
-use super::parties::evidence_weights;
-use crate::scenario::{Scenario, Source};
+use super::{Scenario, Source};
 use folkmoot_base::math;
+
+/// How a reader with this context weighs evidence: `(g, g * sigma, (alpha / 2)(1 - g) tau^2)`.
+///
+/// `sigma^2 = (1 - c) / c` is the variance of its error and `g = tau^2 / (tau^2 + sigma^2)` the weight of what it read.
+/// No context (0) and full context (1) are branches of their own: nothing is seen, or everything.
+pub(crate) fn evidence_weights(context: f64, alpha: f64, prior_variance: f64) -> (f64, f64, f64) {
+    if context <= 0.0 {
+        (0.0, 0.0, 0.5 * alpha * prior_variance)
+    } else if context >= 1.0 {
+        (1.0, 0.0, 0.0)
+    } else {
+        let variance = (1.0 - context) / context;
+        let grasp = prior_variance / (prior_variance + variance);
+        (grasp, grasp * math::sqrt(variance), 0.5 * alpha * (1.0 - grasp) * prior_variance)
+    }
+}
 
 /// Mean merit of what reaches a route: proposers keep back what they do not like themselves.
 ///
 /// Taken over the sources by their rate. A proposer sees merit with the error that its context leaves; among jointly normal
 /// variates, `E[q | m >= 0] = mean + cov(q, m) / sd(m) * phi(z) / Phi(z)` with `z = E[m] / sd(m)`. Course and risk are left out:
 /// they are small beside merit, and nobody can know them before the first proposal.
-pub(in crate::world) fn mean_of_submitted(scenario: &Scenario) -> f64 {
+pub(crate) fn mean_of_submitted(scenario: &Scenario) -> f64 {
     let (mut total, mut rate) = (0.0, 0.0);
     for source in &scenario.sources {
         total += source.per_day * submitted_by(scenario, source).1;

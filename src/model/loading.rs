@@ -1,0 +1,74 @@
+//! The ways to a [`Scenario`]. They stand above the metrics, because a scenario is sound only if the tables of its runs can be written.
+
+use crate::metrics::{Columns, Over, clash};
+use crate::scenario::load::{self, Tables};
+use crate::scenario::{Problem, Problems, Said, Scenario};
+use std::path::Path;
+
+const TABLES: Tables = Tables {
+    clash_of_group: |before, name| clash(Over::Group, before, name),
+    clash_of_kind: |before, name| clash(Over::Kind, before, name),
+    n_series: |scenario| Columns::of(scenario).series().count(),
+};
+
+impl Scenario {
+    /// Reads a scenario from a file; warnings are dropped.
+    ///
+    /// # Errors
+    /// Everything that is wrong with it, each with its place.
+    pub fn load(path: impl AsRef<Path>) -> Result<Scenario, Problems> {
+        Scenario::load_with(path, &[]).map(|(scenario, _)| scenario)
+    }
+
+    /// Reads a scenario from a file after the edits `(path, value)`, with its warnings.
+    ///
+    /// # Errors
+    /// Everything that is wrong with the file or an edit, each with its place.
+    pub fn load_with(path: impl AsRef<Path>, sets: &[(String, String)]) -> Result<(Scenario, Vec<Problem>), Problems> {
+        load::load(path.as_ref(), sets, &TABLES).and_then(that_fits)
+    }
+
+    /// The same where it may ask for too much, which [`Scenario::too_large`] then says.
+    pub fn load_of_any_size(path: &Path, sets: &[(String, String)]) -> Result<Scenario, Problems> {
+        load::load(path, sets, &TABLES).map(|(scenario, _)| scenario)
+    }
+
+    /// The same with every number that it has, and which of them its author wrote.
+    pub fn load_with_parameters(path: &Path, sets: &[(String, String)]) -> Result<(Scenario, Vec<Said>), Problems> {
+        let scenario = Scenario::load_of_any_size(path, sets)?;
+        let parameters = scenario.parameters(path, sets)?;
+        Ok((scenario, parameters))
+    }
+
+    /// Reads a scenario from a text that is called `name`. Tables beside the file cannot be read.
+    ///
+    /// # Errors
+    /// Everything that is wrong with it, each with its place.
+    ///
+    /// ```
+    /// use folkmoot_model::scenario::{PRESETS, Scenario};
+    /// let scenario = Scenario::parse("partnership", PRESETS[0].text)?;
+    /// let again = Scenario::parse("partnership", &scenario.resolved)?;
+    /// assert_eq!(scenario.resolved, again.resolved);
+    /// # Ok::<(), folkmoot_model::scenario::Problems>(())
+    /// ```
+    pub fn parse(name: &str, text: &str) -> Result<Scenario, Problems> {
+        Scenario::parse_with(name, text, &[]).map(|(scenario, _)| scenario)
+    }
+
+    /// Reads a scenario from a text after the edits `(path, value)`, with its warnings.
+    ///
+    /// # Errors
+    /// Everything that is wrong with the text or an edit, each with its place.
+    pub fn parse_with(name: &str, text: &str, sets: &[(String, String)]) -> Result<(Scenario, Vec<Problem>), Problems> {
+        load::parse(name, text, None, sets, &TABLES).and_then(that_fits)
+    }
+}
+
+/// Refuses a scenario that asks for too much.
+fn that_fits((scenario, warnings): (Scenario, Vec<Problem>)) -> Result<(Scenario, Vec<Problem>), Problems> {
+    match scenario.too_large {
+        Some(problem) => Err(Problem::into(*problem)),
+        None => Ok((scenario, warnings)),
+    }
+}
