@@ -2,7 +2,7 @@
 
 use folkmoot::engine::Simulation;
 use folkmoot::event::{Event, Outcome};
-use folkmoot::metrics::{Lineage, Record, Unit};
+use folkmoot::metrics::{History, Record, Unit};
 use folkmoot::rules::Asks;
 use folkmoot::scenario::Scenario;
 use folkmoot::stats::{mean, quantile};
@@ -299,7 +299,7 @@ fn in_favour(run: &Run) -> Vec<f64> {
 }
 
 /// 1 for what was approved, whether or not there was money for it, else 0.
-fn approval(lineage: &Lineage) -> f64 {
+fn approval(lineage: &History) -> f64 {
     f64::from(u8::from(matches!(lineage.outcome, Some(Outcome::Executed | Outcome::Unfunded))))
 }
 
@@ -313,7 +313,7 @@ fn delays(run: &Run) -> Vec<f64> {
 
 fn stopped(run: &Run) -> Vec<f64> {
     let called = run.events.iter().filter_map(|(_, event)| match event {
-        Event::Escalated(proposal, _) => Some(&run.record.lineages[proposal.idx()]),
+        Event::Escalated(proposal, _) => Some(&run.record.histories[proposal.idx()]),
         _ => None,
     });
     called.filter(|lineage| lineage.decided.is_some()).map(|lineage| 1.0 - approval(lineage)).collect()

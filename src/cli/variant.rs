@@ -5,7 +5,7 @@ use super::figures::once;
 use super::line::Line;
 use super::scenario::{self, Edit};
 use crate::plan::called;
-use crate::scenario::{Said, Scenario};
+use crate::scenario::{Parameter, Scenario};
 use crate::text::{capital, count};
 use std::collections::BTreeMap;
 use std::fmt;
@@ -86,7 +86,7 @@ impl Variant {
     ///
     /// # Errors
     /// When the file is not as it was.
-    pub fn numbers(&self) -> Result<Vec<Said>, Failure> {
+    pub fn numbers(&self) -> Result<Vec<Parameter>, Failure> {
         Ok(Scenario::load_with_parameters(&self.path, &scenario::with_seed(&self.edits, Some(self.scenario.seed)))?.1)
     }
 

@@ -12,7 +12,7 @@ use serde::Serialize;
 /// How a ballot was cast.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Choice {
+pub enum Ballot {
     /// In favour; in a consent round: no objection.
     Yes,
     /// Against.
@@ -81,7 +81,7 @@ pub enum Event {
     /// A meeting dealt with it: members present who had a say.
     Tabled(BodyId, ProposalId, u32),
     /// A member cast a ballot.
-    Voted(PartyId, ProposalId, Choice),
+    Voted(PartyId, ProposalId, Ballot),
     /// A member objected.
     Objected(PartyId, ProposalId, Ground),
     /// Judges ruled on an objection: upheld or struck, and how many judges spoke.

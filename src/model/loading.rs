@@ -2,7 +2,7 @@
 
 use crate::metrics::{Columns, Over, clash};
 use crate::scenario::load::{self, Tables};
-use crate::scenario::{Problem, Problems, Said, Scenario};
+use crate::scenario::{Parameter, Problem, Problems, Scenario};
 use std::path::Path;
 
 const TABLES: Tables = Tables {
@@ -34,7 +34,7 @@ impl Scenario {
     }
 
     /// The same with every number that it has, and which of them its author wrote.
-    pub fn load_with_parameters(path: &Path, sets: &[(String, String)]) -> Result<(Scenario, Vec<Said>), Problems> {
+    pub fn load_with_parameters(path: &Path, sets: &[(String, String)]) -> Result<(Scenario, Vec<Parameter>), Problems> {
         let scenario = Scenario::load_of_any_size(path, sets)?;
         let parameters = scenario.parameters(path, sets)?;
         Ok((scenario, parameters))

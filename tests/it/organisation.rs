@@ -3,7 +3,7 @@
 
 use crate::board::{NEUTRAL, NOBODY_LEAVES};
 use folkmoot::engine::Simulation;
-use folkmoot::event::{Choice, Event};
+use folkmoot::event::{Ballot, Event};
 use folkmoot::metrics::Columns;
 use folkmoot::runs::Worker;
 use folkmoot::scenario::{PRESETS, Scenario};
@@ -339,7 +339,7 @@ fn motivation_reaches_the_same_level_from_above_and_from_below() {
 }
 
 /// Ballots of five readers on proposals of risk 0.4 that pull on no course, each with what the proposal is worth.
-fn ballots(context: &str, alpha: &str, trust: &str) -> Vec<(Choice, f64)> {
+fn ballots(context: &str, alpha: &str, trust: &str) -> Vec<(Ballot, f64)> {
     let text = format!(
         r#"
 schema = 1
@@ -399,7 +399,7 @@ vote = {{ body = "board", period = "3 days" }}
 
 #[test]
 fn full_context_judges_worth_and_risk_and_nothing_else() {
-    let exact = |ballots: &[(Choice, f64)]| ballots.iter().all(|(choice, worth)| (*choice == Choice::Yes) == (worth - 0.4 > 0.0));
+    let exact = |ballots: &[(Ballot, f64)]| ballots.iter().all(|(choice, worth)| (*choice == Ballot::Yes) == (worth - 0.4 > 0.0));
     for (alpha, trust) in [("0", "0"), ("0", "5"), ("0", "-5"), ("3", "5")] {
         assert!(exact(&ballots("1", alpha, trust)), "nothing is unfamiliar: alpha {alpha}, trust {trust}");
     }
@@ -408,18 +408,18 @@ fn full_context_judges_worth_and_risk_and_nothing_else() {
 
 #[test]
 fn without_context_trust_speaks_alone_and_ambiguity_against_it() {
-    let all = |ballots: &[(Choice, f64)], choice| ballots.iter().all(|(other, _)| *other == choice);
+    let all = |ballots: &[(Ballot, f64)], choice| ballots.iter().all(|(other, _)| *other == choice);
     for (alpha, trust, choice) in
-        [("0", "0.5", Choice::Yes), ("0", "0.3", Choice::No), ("0.1", "0.5", Choice::Yes), ("0.3", "0.5", Choice::No)]
+        [("0", "0.5", Ballot::Yes), ("0", "0.3", Ballot::No), ("0.1", "0.5", Ballot::Yes), ("0.3", "0.5", Ballot::No)]
     {
         assert!(all(&ballots("0", alpha, trust), choice), "trust {trust} less a risk of 0.4 less half of {alpha}");
     }
-    assert!(!all(&ballots("0.1", "0", "0.5"), Choice::Yes), "a little context already tells proposals apart");
+    assert!(!all(&ballots("0.1", "0", "0.5"), Ballot::Yes), "a little context already tells proposals apart");
 }
 
 /// What each of `count` members votes on each proposal, which they read at a meeting or on their own, in one stage or in two; one
 /// judgement each time, as only their errors differ. Fails if they change their minds.
-fn judgements(count: u32, alone: bool, stages: &str) -> BTreeMap<(u32, u32), Choice> {
+fn judgements(count: u32, alone: bool, stages: &str) -> BTreeMap<(u32, u32), Ballot> {
     let text = format!(
         r#"
 schema = 1
@@ -473,7 +473,7 @@ fn one_reader_misjudges_one_proposal_in_one_way_wherever_it_is_read() {
             let both = first.iter().filter_map(|(who, choice)| Some((choice, other.get(who)?)));
             assert!(both.clone().count() > 50, "too few of {count} read the same proposals");
             assert!(both.clone().all(|(one, other)| one == other), "one of {count} judges otherwise, alone {alone}: {stages}");
-            let yes = both.filter(|(choice, _)| **choice == Choice::Yes).count();
+            let yes = both.filter(|(choice, _)| **choice == Ballot::Yes).count();
             assert!(yes > 10 && yes < first.len() - 10, "all say the same, so this shows too little");
         }
     }

@@ -2,7 +2,7 @@
 
 use expect_test::{Expect, expect};
 use folkmoot::engine::Simulation;
-use folkmoot::event::{Choice, Event, Outcome};
+use folkmoot::event::{Ballot, Event, Outcome};
 use folkmoot::event::{Means, Reason};
 use folkmoot::metrics::{self, Record};
 use folkmoot::rules::optimistic::Ground;
@@ -47,7 +47,7 @@ fn one_of_each() -> Vec<Event> {
         Event::Read(party, p),
         Event::Met(BodyId(1), 3, true),
         Event::Tabled(BodyId(1), p, 3),
-        Event::Voted(party, p, Choice::Yes),
+        Event::Voted(party, p, Ballot::Yes),
         Event::Objected(party, p, Ground::SelfDealing),
         Event::Judged(party, p, false, 2),
         Event::StageEnded(p, stage, Ending::Block),

@@ -2,7 +2,7 @@
 
 use super::census::{Swings, swings};
 use super::game::Game;
-use super::reduced::Reduced;
+use super::reduced::Reduction;
 use super::{Estimate, Method, sample};
 use crate::dice::Stream;
 use crate::math::fraction::{Fraction, quotient};
@@ -83,7 +83,7 @@ impl Banzhaf {
     ///
     /// O(n W) for `n` players of total weight `W`, after equal weights are merged and common factors divided out.
     pub fn exact(game: &Game) -> Option<Banzhaf> {
-        swings(&Reduced::of(game), false).map(|found| Banzhaf::from_swings(&found))
+        swings(&Reduction::of(game), false).map(|found| Banzhaf::from_swings(&found))
     }
 
     /// From random coalitions, with intervals. See [`super::sampled_banzhaf`].

@@ -6,7 +6,7 @@
 use super::banzhaf::Banzhaf;
 use super::halves::{self, Halves};
 use super::heads;
-use super::reduced::Reduced;
+use super::reduced::Reduction;
 use super::shapley::Shapley;
 use super::table;
 use num_bigint::BigUint;
@@ -42,7 +42,7 @@ impl Swings {
 const MAX_STEPS: f64 = 2e9;
 
 /// The swings of a game, or `None` where counting would take too long. Sizes are told apart where `by_size` or the game asks.
-pub(super) fn swings(game: &Reduced, by_size: bool) -> Option<Swings> {
+pub(super) fn swings(game: &Reduction, by_size: bool) -> Option<Swings> {
     let by_size = by_size || !game.is_flat();
     let table = table::cost(game, by_size).unwrap_or(f64::INFINITY);
     let (halves, heads) = (halves::cost(game), cost_by_heads(game));
@@ -61,13 +61,13 @@ pub(super) fn swings(game: &Reduced, by_size: bool) -> Option<Swings> {
 }
 
 /// Machine operations that counting heads of each weight takes.
-fn cost_by_heads(game: &Reduced) -> f64 {
+fn cost_by_heads(game: &Reduction) -> f64 {
     // A product of two numbers of `n` bits and a sum, with their allocations, for each way and question.
     let limbs = (game.n_players() / 64 + 1) as f64;
     heads::ways(&game.members()) * (100.0 + limbs * limbs) * 2.0 * (game.classes.len() + 1) as f64
 }
 
-fn by_heads(game: &Reduced) -> Swings {
+fn by_heads(game: &Reduction) -> Swings {
     let wins = |heads: &[usize]| {
         let parts = heads.iter().zip(&game.classes).map(|(&n, class)| n as u128 * u128::from(class.weight));
         parts.sum::<u128>() >= game.quotas[heads.iter().sum::<usize>()]
@@ -77,7 +77,7 @@ fn by_heads(game: &Reduced) -> Swings {
     Swings { winning, ..found }
 }
 
-fn differences(game: &Reduced, by_size: bool, census: &dyn Census) -> Swings {
+fn differences(game: &Reduction, by_size: bool, census: &dyn Census) -> Swings {
     let n_players = game.n_players();
     let n_limits = if by_size { n_players } else { 1 };
     let too_light = &game.quotas[..n_limits];
@@ -119,7 +119,7 @@ mod tests {
         ) {
             for game in [Game::weighted(&weights, quota), Game::double_majority(&weights, heads, quota, alone)] {
                 let Ok(game) = game else { continue };
-                let small = Reduced::of(&game);
+                let small = Reduction::of(&game);
                 for by_size in [true, !small.is_flat()] {
                     let by_table = table::build(&small, by_size).expect("small numbers fit");
                     let by_table = differences(&small, by_size, by_table.as_ref());

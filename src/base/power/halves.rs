@@ -7,16 +7,16 @@
 //! Horowitz and Sahni, "Computing Partitions with Applications to the Knapsack Problem" (1974).
 
 use super::census::Census;
-use super::reduced::Reduced;
+use super::reduced::Reduction;
 use num_bigint::BigUint;
 
 /// Most players: the lists of one half then take a few megabytes.
 const MAX_PLAYERS: usize = 36;
 
-pub(super) struct Halves<'a>(pub(super) &'a Reduced);
+pub(super) struct Halves<'a>(pub(super) &'a Reduction);
 
 /// Machine operations that an answer takes; infinite with too many players.
-pub(super) fn cost(game: &Reduced) -> f64 {
+pub(super) fn cost(game: &Reduction) -> f64 {
     let n_players = game.n_players();
     if n_players > MAX_PLAYERS {
         return f64::INFINITY;

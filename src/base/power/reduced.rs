@@ -14,7 +14,7 @@ pub(super) struct Class {
 
 /// See the module.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Reduced {
+pub(super) struct Reduction {
     /// Lightest first.
     pub(super) classes: Vec<Class>,
     /// Class of each player of the whole game; `None` for those left aside.
@@ -27,14 +27,14 @@ pub(super) struct Reduced {
     pub(super) dual: bool,
 }
 
-impl Reduced {
+impl Reduction {
     /// The small twin of a game.
-    pub(super) fn of(game: &Game) -> Reduced {
+    pub(super) fn of(game: &Game) -> Reduction {
         let dual = game.dual();
-        if reach(&dual) < reach(game) { Reduced::plainly(&dual, true) } else { Reduced::plainly(game, false) }
+        if reach(&dual) < reach(game) { Reduction::plainly(&dual, true) } else { Reduction::plainly(game, false) }
     }
 
-    fn plainly(game: &Game, dual: bool) -> Reduced {
+    fn plainly(game: &Game, dual: bool) -> Reduction {
         // Where heads count, a player without weight is still one of them.
         let keeps_zeros = !game.is_flat();
         let mut distinct: Vec<u64> = game.weights().iter().copied().filter(|&weight| weight > 0 || keeps_zeros).collect();
@@ -45,7 +45,7 @@ impl Reduced {
         let class_of: Vec<Option<usize>> = game.weights().iter().map(|weight| distinct.binary_search(weight).ok()).collect();
         let members = |idx: usize| class_of.iter().filter(|class| **class == Some(idx)).count();
         let classes = distinct.iter().enumerate().map(|(idx, weight)| Class { weight: weight / factor, members: members(idx) });
-        Reduced {
+        Reduction {
             classes: classes.collect(),
             quotas: game.quotas()[..=n_players].iter().map(|quota| quota.div_ceil(u128::from(factor))).collect(),
             total: game.total() / u128::from(factor),
@@ -95,7 +95,7 @@ mod tests {
     #[test]
     fn equal_weights_merge_and_common_factors_go() {
         let game = Game::weighted(&[4_000_000, 0, 2_000_000, 4_000_000], 5_000_000).expect("a game");
-        let small = Reduced::of(&game);
+        let small = Reduction::of(&game);
         assert_eq!(small.classes, [Class { weight: 1, members: 1 }, Class { weight: 2, members: 2 }]);
         assert_eq!(small.class_of, [Some(1), None, Some(0), Some(1)]);
         assert_eq!((small.quotas.as_slice(), small.total, small.dual), ([3; 4].as_slice(), 5, false));
@@ -104,7 +104,7 @@ mod tests {
     #[test]
     fn the_lower_quota_of_a_game_and_its_dual_is_counted() {
         let game = Game::weighted(&[1; 10], 9).expect("a game");
-        let small = Reduced::of(&game);
+        let small = Reduction::of(&game);
         assert!(small.dual);
         assert_eq!(small.reach(), 2);
     }

@@ -88,7 +88,7 @@ pub(super) fn pivot(game: &Game, order: &[usize]) -> Option<usize> {
 
 /// What is counted of one player over all draws.
 #[derive(Clone, Copy, Default)]
-struct Seen {
+struct Swings {
     /// Draws in which leaving would have turned the decision.
     leaving: f64,
     /// Draws in which joining would have turned it.
@@ -106,7 +106,7 @@ pub(super) fn banzhaf(
 ) -> Banzhaf {
     let mut coalition = vec![false; n_players];
     let mut turns = vec![false; n_players];
-    let mut seen = vec![Seen::default(); n_players];
+    let mut seen = vec![Swings::default(); n_players];
     let (mut won, mut turned, mut turned_squared, mut with_turns) = (0.0, 0.0, 0.0, 0.0);
     for _ in 0..draws {
         coalition.iter_mut().for_each(|is_in| *is_in = stream.uniform() < 0.5);
@@ -123,7 +123,7 @@ pub(super) fn banzhaf(
         }
     }
     let n = f64::from(draws);
-    let shares = |count: fn(&Seen) -> f64, whole: f64| seen.iter().map(|of| wilson(count(of), whole)).collect();
+    let shares = |count: fn(&Swings) -> f64, whole: f64| seen.iter().map(|of| wilson(count(of), whole)).collect();
     let sums = Sums { turned, turned_squared, with_turns };
     Banzhaf {
         method: Method::Sampled { draws },
@@ -146,7 +146,7 @@ struct Sums {
 
 impl Sums {
     /// A player's share of all swings: a ratio of two means, whose variance is that of `x - r t` over `mean(t)^2`.
-    fn share_of(&self, of: &Seen) -> Estimate {
+    fn share_of(&self, of: &Swings) -> Estimate {
         let hits = of.leaving + of.joining;
         let value = hits / self.turned;
         let squares = hits - 2.0 * value * of.alongside + value * value * self.turned_squared;

@@ -2,7 +2,7 @@
 
 use super::census::{Swings, swings};
 use super::game::Game;
-use super::reduced::Reduced;
+use super::reduced::Reduction;
 use super::{Estimate, Method, sample};
 use crate::dice::Stream;
 use crate::math::fraction::Fraction;
@@ -29,7 +29,7 @@ impl Shapley {
     ///
     /// O(n^2 W) for `n` players of total weight `W`, after equal weights are merged and common factors divided out.
     pub fn exact(game: &Game) -> Option<Shapley> {
-        let small = Reduced::of(game);
+        let small = Reduction::of(game);
         // Players left aside turn nothing in any order, and the orders of the others stay equally likely.
         let by_class = match small.classes.as_slice() {
             // Equals share alike, however many they are.

@@ -9,7 +9,7 @@
 //! computing power indices efficiently" (2000).
 
 use super::census::{Census, binomials};
-use super::reduced::Reduced;
+use super::reduced::Reduction;
 use super::wide::Wide;
 use num_bigint::BigUint;
 
@@ -17,7 +17,7 @@ use num_bigint::BigUint;
 const MAX_BYTES: f64 = 5e8;
 
 struct Table<'a, const LIMBS: usize> {
-    game: &'a Reduced,
+    game: &'a Reduction,
     /// Weights from 0 up to here, exclusive.
     reach: usize,
     /// One row, or one for each size.
@@ -26,7 +26,7 @@ struct Table<'a, const LIMBS: usize> {
 }
 
 /// Machine operations that the table of a game takes; `None` where it would not fit into memory or into the counters.
-pub(super) fn cost(game: &Reduced, by_size: bool) -> Option<f64> {
+pub(super) fn cost(game: &Reduction, by_size: bool) -> Option<f64> {
     let n_players = game.n_players() as f64;
     let rows = if by_size { n_players + 1.0 } else { 1.0 };
     let cells = rows * game.reach() as f64 * limbs(game)? as f64;
@@ -37,7 +37,7 @@ pub(super) fn cost(game: &Reduced, by_size: bool) -> Option<f64> {
 }
 
 /// The table of a game; `None` as for [`cost`].
-pub(super) fn build(game: &Reduced, by_size: bool) -> Option<Box<dyn Census + '_>> {
+pub(super) fn build(game: &Reduction, by_size: bool) -> Option<Box<dyn Census + '_>> {
     cost(game, by_size)?;
     match limbs(game)? {
         1 => Some(Box::new(Table::<1>::new(game, by_size)?)),
@@ -50,12 +50,12 @@ pub(super) fn build(game: &Reduced, by_size: bool) -> Option<Box<dyn Census + '_
 }
 
 /// Limbs that hold a count of coalitions other than all 2^n of them.
-fn limbs(game: &Reduced) -> Option<usize> {
+fn limbs(game: &Reduction) -> Option<usize> {
     [1, 2, 4, 8, 16].into_iter().find(|limbs| game.n_players() <= 64 * limbs)
 }
 
 impl<'a, const LIMBS: usize> Table<'a, LIMBS> {
-    fn new(game: &'a Reduced, by_size: bool) -> Option<Table<'a, LIMBS>> {
+    fn new(game: &'a Reduction, by_size: bool) -> Option<Table<'a, LIMBS>> {
         let reach = usize::try_from(game.reach()).ok()?;
         let n_rows = if by_size { game.n_players() + 1 } else { 1 };
         let mut table = Table { game, reach, rows: vec![Wide::ZERO; n_rows * reach], by_size };

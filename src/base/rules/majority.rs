@@ -1,6 +1,6 @@
 //! Majorities: what carries a vote, and how far it stayed from that.
 
-use super::quorum::{Counted, Gap};
+use super::quorum::{Gap, QuorumBase};
 use super::{Count, Side};
 use crate::text::part;
 use crate::units::{Ratio, Weight};
@@ -31,7 +31,7 @@ pub enum Majority {
 /// What a majority asks of the ballots in favour.
 struct Bar {
     /// Among which ballots; `None` among the whole electorate.
-    among: Option<Counted>,
+    among: Option<QuorumBase>,
     whole: Side,
     /// What share of them.
     share: Ratio,
@@ -68,12 +68,12 @@ impl Majority {
     pub fn gap(&self, count: &Count, electorate: Side) -> Gap {
         let Bar { among, whole, share, is_more } = self.bar(count, electorate);
         let needed = if is_more { share.floor_of(whole.weight.0) } else { share.ceil_of(whole.weight.0) };
-        Gap { counted: Counted::Yes, among, had: count.yes, whole, needed: Weight(needed), is_more }
+        Gap { counted: QuorumBase::Yes, among, had: count.yes, whole, needed: Weight(needed), is_more }
     }
 
     fn bar(&self, count: &Count, electorate: Side) -> Bar {
-        let of_sides = |share, is_more| Bar { among: Some(Counted::YesAndNo), whole: count.yes + count.no, share, is_more };
-        let of_cast = |share, is_more| Bar { among: Some(Counted::Cast), whole: count.cast(), share, is_more };
+        let of_sides = |share, is_more| Bar { among: Some(QuorumBase::YesAndNo), whole: count.yes + count.no, share, is_more };
+        let of_cast = |share, is_more| Bar { among: Some(QuorumBase::Cast), whole: count.cast(), share, is_more };
         let of_all = |share, is_more| Bar { among: None, whole: electorate, share, is_more };
         match *self {
             Majority::Half => of_sides(Ratio::HALF, true),

@@ -17,7 +17,7 @@ pub const PERVERSE: &str = "a vote in favour can stop a proposal, because the qu
 
 /// Which ballots count towards the quorum.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Counted {
+pub enum QuorumBase {
     /// Yes, no and abstain (Aragon, Cosmos).
     Cast,
     /// Yes only (Compound, Nouns).
@@ -100,17 +100,17 @@ impl Quorum {
     }
 
     /// Which ballots count.
-    pub fn counted(&self) -> Counted {
+    pub fn counted(&self) -> QuorumBase {
         match self {
             Quorum::None
             | Quorum::Participation(_)
             | Quorum::ParticipationWeight(_)
             | Quorum::SquareRoot(_)
-            | Quorum::FollowsTurnout { .. } => Counted::Cast,
-            Quorum::For(_) | Quorum::ForWeight(_) | Quorum::GrowsWithOpposition { .. } => Counted::Yes,
-            Quorum::ForAndAbstain(_) => Counted::YesAndAbstain,
-            Quorum::ForAndAgainst(_) => Counted::YesAndNo,
-            Quorum::Against(_) => Counted::No,
+            | Quorum::FollowsTurnout { .. } => QuorumBase::Cast,
+            Quorum::For(_) | Quorum::ForWeight(_) | Quorum::GrowsWithOpposition { .. } => QuorumBase::Yes,
+            Quorum::ForAndAbstain(_) => QuorumBase::YesAndAbstain,
+            Quorum::ForAndAgainst(_) => QuorumBase::YesAndNo,
+            Quorum::Against(_) => QuorumBase::No,
         }
     }
 
@@ -185,9 +185,9 @@ impl Quorum {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Gap {
     /// Which ballots help.
-    pub counted: Counted,
+    pub counted: QuorumBase,
     /// Among which ballots; `None` among the whole electorate.
-    pub among: Option<Counted>,
+    pub among: Option<QuorumBase>,
     /// How many there were that help.
     pub had: Side,
     /// How many there were in all, or are entitled.
@@ -208,15 +208,15 @@ pub fn least(most: u64, enough: impl Fn(u64) -> bool) -> u64 {
     high
 }
 
-impl Counted {
+impl QuorumBase {
     fn of(self, facts: &Facts) -> Side {
         let count = &facts.count;
         match self {
-            Counted::Cast => count.cast(),
-            Counted::Yes => count.yes,
-            Counted::YesAndAbstain => count.yes + count.abstain,
-            Counted::YesAndNo => count.yes + count.no,
-            Counted::No => count.no,
+            QuorumBase::Cast => count.cast(),
+            QuorumBase::Yes => count.yes,
+            QuorumBase::YesAndAbstain => count.yes + count.abstain,
+            QuorumBase::YesAndNo => count.yes + count.no,
+            QuorumBase::No => count.no,
         }
     }
 }

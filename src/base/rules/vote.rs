@@ -9,7 +9,7 @@
 use super::deadline::{Early, Late};
 use super::delegation::liquid::Passing;
 use super::majority::Majority;
-use super::quorum::{Counted, Gap, PERVERSE, Quorum, Rounding};
+use super::quorum::{Gap, PERVERSE, Quorum, QuorumBase, Rounding};
 use super::weight::{Basis, Curve};
 use super::{Article, Count, Draft, Electors, Enough, Facts, Memory, Opening, Play, Resolve, Rule, Side, Verdict, Weighting};
 use crate::text::part;
@@ -261,7 +261,7 @@ impl Rule for Vote {
         let Some(seats) = electors.seats.filter(|seats| *seats > 0) else { return };
         let all = Side { seats, weight: Weight(u64::from(seats) * Weight::ONE.0) };
         let facts = Facts { count: Count { yes: all, ..Count::default() }, ..Facts::all_spoken(all) };
-        if amount.is_none() && self.quorum.counted() != Counted::No && !self.has_quorum(&facts) {
+        if amount.is_none() && self.quorum.counted() != QuorumBase::No && !self.has_quorum(&facts) {
             draft.warn("quorum", NEVER, LESS);
         }
         if self.majority.carries(&facts.count, all.weight) != Some(true) {
@@ -315,8 +315,8 @@ impl Rule for Vote {
     fn lapses_as(&self) -> &'static str {
         match self.quorum.counted() {
             _ if self.quorum == Quorum::None => "nobody votes",
-            Counted::Yes | Counted::YesAndAbstain => "too few vote in favour",
-            Counted::Cast | Counted::YesAndNo | Counted::No => "too few vote",
+            QuorumBase::Yes | QuorumBase::YesAndAbstain => "too few vote in favour",
+            QuorumBase::Cast | QuorumBase::YesAndNo | QuorumBase::No => "too few vote",
         }
     }
 
@@ -344,8 +344,8 @@ impl Rule for Vote {
         match (self.quorum, self.quorum.counted()) {
             (Quorum::None, _) => Vec::new(),
             (Quorum::FollowsTurnout { .. }, _) => vec!["its quorum stands as after a usual turnout of one half"],
-            (_, Counted::Cast | Counted::YesAndNo) => vec!["everybody votes, so that its quorum is no hurdle"],
-            (_, Counted::Yes | Counted::YesAndAbstain | Counted::No) => vec!["its quorum is part of what carries"],
+            (_, QuorumBase::Cast | QuorumBase::YesAndNo) => vec!["everybody votes, so that its quorum is no hurdle"],
+            (_, QuorumBase::Yes | QuorumBase::YesAndAbstain | QuorumBase::No) => vec!["its quorum is part of what carries"],
         }
     }
 
@@ -363,7 +363,7 @@ impl Rule for Vote {
     }
 
     fn play(&self) -> Result<Play, &'static str> {
-        let needs_refusals = self.quorum.counted() == Counted::No;
+        let needs_refusals = self.quorum.counted() == QuorumBase::No;
         if needs_refusals { Err(PERVERSE) } else { Ok(Play::Seats) }
     }
 }
@@ -466,7 +466,7 @@ mod tests {
     #[test]
     fn what_a_vote_lacks_is_told_as_the_rule_counts_it() {
         let half = Quorum::Participation(Ratio::HALF);
-        let (all, cast, sides) = (None, Some(Counted::Cast), Some(Counted::YesAndNo));
+        let (all, cast, sides) = (None, Some(QuorumBase::Cast), Some(QuorumBase::YesAndNo));
         for (quorum, majority, among, had, whole, needed, is_more) in [
             (half, Half, all, 7, 20, 10, false),
             (NO_QUORUM, AtLeastOfCast(ratio(6, 7)), cast, 4, 7, 6, false),

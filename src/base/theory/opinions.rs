@@ -5,7 +5,7 @@ use num_bigint::BigInt;
 
 /// Where bounded confidence ends.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Ended {
+pub struct Equilibrium {
     /// Opinions that are held, rising.
     pub positions: Vec<f64>,
     /// How many hold each.
@@ -24,7 +24,7 @@ pub struct Ended {
 ///
 /// # Source
 /// Hegselmann and Krause, "Opinion Dynamics and Bounded Confidence" (2002).
-pub fn bounded_confidence(opinions: &[BigInt], reach: &BigInt, unit: &BigInt, limit: usize) -> Option<Ended> {
+pub fn bounded_confidence(opinions: &[BigInt], reach: &BigInt, unit: &BigInt, limit: usize) -> Option<Equilibrium> {
     let (mut opinions, mut reach, mut unit) = (opinions.to_vec(), reach.clone(), unit.clone());
     opinions.sort();
     for steps in 0..=limit {
@@ -59,8 +59,8 @@ fn step(opinions: &[BigInt], reach: &BigInt) -> (Vec<BigInt>, BigInt) {
     (ranges.iter().map(mean).collect(), common)
 }
 
-fn ended(opinions: &[BigInt], unit: &BigInt, steps: usize) -> Ended {
-    let mut ended = Ended { positions: Vec::new(), sizes: Vec::new(), steps };
+fn ended(opinions: &[BigInt], unit: &BigInt, steps: usize) -> Equilibrium {
+    let mut ended = Equilibrium { positions: Vec::new(), sizes: Vec::new(), steps };
     for group in opinions.chunk_by(|a, b| a == b) {
         ended.positions.push(quotient(&group[0], unit));
         ended.sizes.push(group.len());
@@ -79,7 +79,7 @@ fn quotient(num: &BigInt, den: &BigInt) -> f64 {
 mod tests {
     use super::*;
 
-    fn run(opinions: &[i64], reach: i64, unit: i64) -> Ended {
+    fn run(opinions: &[i64], reach: i64, unit: i64) -> Equilibrium {
         let opinions: Vec<BigInt> = opinions.iter().map(|&opinion| opinion.into()).collect();
         bounded_confidence(&opinions, &reach.into(), &unit.into(), 1_000).expect("it ends")
     }
@@ -87,6 +87,6 @@ mod tests {
     #[test]
     fn who_is_near_moves_and_who_agrees_stays() {
         assert_eq!(run(&[-3, 3], 5, 1).positions, [-3.0, 3.0]);
-        assert_eq!(run(&[4, 4], 0, 2), Ended { positions: vec![2.0], sizes: vec![2], steps: 0 });
+        assert_eq!(run(&[4, 4], 0, 2), Equilibrium { positions: vec![2.0], sizes: vec![2], steps: 0 });
     }
 }

@@ -5,7 +5,7 @@ use super::sheet::{Sheet, Unit};
 use crate::cli::{Failure, talk};
 use crate::dice::Key;
 use crate::power::{Acts, BigUint, Body, Form, Game};
-use crate::scenario::{Held, Problem, Problems, Register, Severity, repeated, rounded_down};
+use crate::scenario::{Problem, Problems, Register, Severity, TokenAmount, repeated, rounded_down};
 use crate::units::common_measure;
 use std::path::Path;
 
@@ -91,7 +91,7 @@ pub fn tabled(file: &Path) -> Result<Roll, Failure> {
         let name = name.unwrap_or_else(|| format!("seat {}", row + 1));
         let hint = way_out(register.text(row, weight));
         let votes = register.number((row, weight), WHOLE, hint);
-        match votes.map(|votes| Held::parse(&votes).filter(Held::is_whole)) {
+        match votes.map(|votes| TokenAmount::parse(&votes).filter(TokenAmount::is_whole)) {
             Some(Some(votes)) => seats.push((name, votes.in_parts(0))),
             Some(None) => register.fault((row, weight), WHOLE, hint),
             None => {}

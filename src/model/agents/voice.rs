@@ -1,7 +1,7 @@
 //! What a party does with a proposal that it has read: sincere ballots and objections.
 
 use super::Opinion;
-use crate::event::Choice;
+use crate::event::Ballot;
 use crate::world::{Crowd, Intent, Matter, View};
 use folkmoot_base::rules::Asks;
 use folkmoot_base::units::PartyId;
@@ -10,32 +10,32 @@ use folkmoot_base::units::PartyId;
 #[inline]
 pub fn act(view: View, party: PartyId, matter: &Matter, crowd: &Crowd) -> Option<Intent> {
     if view.is_behind(party, matter) {
-        return matches!(matter.asks, Asks::Ballot | Asks::Consent).then(|| Intent::Vote(party, matter.slot, Choice::Yes, None));
+        return matches!(matter.asks, Asks::Ballot | Asks::Consent).then(|| Intent::Vote(party, matter.slot, Ballot::Yes, None));
     }
     let opinion = Opinion::of(crowd, &view.sight(party, matter, crowd));
     match matter.asks {
         Asks::Ballot => {
             let choice = ballot(opinion.total(), crowd.tolerance);
-            let ground = (choice == Choice::No).then(|| opinion.worst_ground());
+            let ground = (choice == Ballot::No).then(|| opinion.worst_ground());
             Some(Intent::Vote(party, matter.slot, choice, ground))
         }
         // Objecting has a social price: the party puts up with what is only a little bad, and with less of it the more there is to lose.
         Asks::Objection | Asks::Consent if opinion.total() < -view.theta(party) * matter.need => {
             Some(Intent::Object(party, matter.slot, opinion.worst_ground()))
         }
-        Asks::Consent => Some(Intent::Vote(party, matter.slot, Choice::Yes, None)),
+        Asks::Consent => Some(Intent::Vote(party, matter.slot, Ballot::Yes, None)),
         Asks::Nothing if opinion.total() < 0.0 => Some(Intent::Dread(party, matter.slot, -opinion.total())),
         Asks::Objection | Asks::Choice(_) | Asks::Nothing => None,
     }
 }
 
 /// Yes above the tolerance, no below its negative, else an abstention.
-fn ballot(total: f64, tolerance: f64) -> Choice {
+fn ballot(total: f64, tolerance: f64) -> Ballot {
     if total > tolerance {
-        Choice::Yes
+        Ballot::Yes
     } else if total < -tolerance {
-        Choice::No
+        Ballot::No
     } else {
-        Choice::Abstain
+        Ballot::Abstain
     }
 }

@@ -11,7 +11,7 @@ use folkmoot_base::units::{Money, Ratio, SourceId, StageId, Ticks};
 
 /// One group's way through the route of a stream of work, with a request of this cost.
 #[derive(Clone, Copy)]
-struct Walk<'w> {
+struct Passage<'w> {
     scenario: &'w Scenario,
     world: &'w World<'w>,
     source: SourceId,
@@ -23,21 +23,21 @@ struct Walk<'w> {
 /// How many groups can, with the seats as they are now; `None` where nobody works, and where not even everybody together passes something.
 pub fn count(scenario: &Scenario, world: &World) -> Option<usize> {
     let n_groups = scenario.groups.len();
-    let mut walks: Vec<Walk> = Vec::new();
+    let mut walks: Vec<Passage> = Vec::new();
     for (at, source) in scenario.sources.iter().enumerate().filter(|(_, source)| source.cell().is_some()) {
         let route = &scenario.kinds[source.kind.idx()].route;
         let bounds = route.iter().flat_map(|stage| [stage.guard.cost_above, stage.guard.cost_at_most]).flatten();
         // Between them these pass through every way of the route.
         let costs = bounds.flat_map(|bound| [bound, bound + Money(1)]).chain([Money(1)]);
         // A group without seats stops only what nobody lets pass.
-        walks.extend(costs.map(|cost| Walk { scenario, world, source: SourceId::at(at), route, cost, group: n_groups }));
+        walks.extend(costs.map(|cost| Passage { scenario, world, source: SourceId::at(at), route, cost, group: n_groups }));
     }
     let passes = !walks.iter().any(|walk| walk.stops());
-    let stopping = |group: &usize| walks.iter().all(|walk| Walk { group: *group, ..*walk }.stops());
+    let stopping = |group: &usize| walks.iter().all(|walk| Passage { group: *group, ..*walk }.stops());
     (passes && !walks.is_empty()).then(|| (0..n_groups).filter(stopping).count())
 }
 
-impl Walk<'_> {
+impl Passage<'_> {
     fn stops(&self) -> bool {
         self.stops_after(begin(self.route, self.cost), 0)
     }
@@ -79,13 +79,13 @@ impl Walk<'_> {
 }
 
 /// How a stage ends where one group acts so and everybody else supports; `None` if it stays open for ever.
-fn ending(stage: &Stage, act: Act, (all, own): (Side, Side), groups: &[GroupFacts]) -> Option<Ending> {
+fn ending(stage: &Stage, act: Stance, (all, own): (Side, Side), groups: &[GroupFacts]) -> Option<Ending> {
     let rest = Side { seats: all.seats - own.seats, weight: all.weight - own.weight };
     let nobody = Side::default();
-    let no = if act == Act::Oppose && stage.mechanism.asks() == Asks::Ballot { own } else { nobody };
+    let no = if act == Stance::Oppose && stage.mechanism.asks() == Asks::Ballot { own } else { nobody };
     let facts = Facts {
         elapsed: Ticks(u32::MAX),
-        count: Count { yes: if act == Act::Support { all } else { rest }, no, abstain: nobody },
+        count: Count { yes: if act == Stance::Support { all } else { rest }, no, abstain: nobody },
         objections: if objects(stage, act) { own } else { nobody },
         groups,
         tabled: stage.at_meeting,
@@ -96,29 +96,29 @@ fn ending(stage: &Stage, act: Act, (all, own): (Side, Side), groups: &[GroupFact
 }
 
 /// All of them, the one that anybody can do first.
-const ACTS: [Act; 3] = [Act::Support, Act::Oppose, Act::StayAway];
+const ACTS: [Stance; 3] = [Stance::Support, Stance::Oppose, Stance::StayAway];
 
 /// What a group does in a stage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Act {
+enum Stance {
     Support,
     Oppose,
     StayAway,
 }
 
 /// Whether an objection by will alone stands here.
-fn objects(stage: &Stage, act: Act) -> bool {
+fn objects(stage: &Stage, act: Stance) -> bool {
     let asked = matches!(stage.mechanism.asks(), Asks::Objection | Asks::Consent);
-    act == Act::Oppose && asked && stage.judge == Judge::Nobody
+    act == Stance::Oppose && asked && stage.judge == Judge::Nobody
 }
 
 /// A group of the electorate that acts as one; those that are not asked about support.
-fn acting(facts: &GroupFacts, act: Act, is_asked: bool) -> GroupFacts {
+fn acting(facts: &GroupFacts, act: Stance, is_asked: bool) -> GroupFacts {
     let all_if = |holds: bool| if holds { facts.electorate } else { Side::default() };
-    let opposes = is_asked && act == Act::Oppose;
+    let opposes = is_asked && act == Stance::Oppose;
     GroupFacts {
         objections: all_if(opposes),
-        approvals: all_if(!is_asked || act == Act::Support),
+        approvals: all_if(!is_asked || act == Stance::Support),
         refusals: all_if(opposes),
         ..*facts
     }

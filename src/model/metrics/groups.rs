@@ -1,6 +1,6 @@
 //! What a record knows of each group: how its members are, who depends on it, who left, how often it was decisive.
 
-use super::Tally;
+use super::Pivots;
 use crate::event::Event;
 use crate::scenario::Scenario;
 use crate::world::World;
@@ -8,7 +8,7 @@ use folkmoot_base::units::share_of;
 
 /// One group in one run.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Standing {
+pub struct GroupRecord {
     /// Mean satisfaction of its members still there, at the last reporting date; `None` if nobody is.
     pub satisfaction: Option<f64>,
     /// Largest dependency on one of its funders at the last reporting date, 0 to 1; `None` if it never had any.
@@ -22,9 +22,9 @@ pub struct Standing {
 #[derive(Clone, Debug)]
 pub struct Groups {
     /// Each of them.
-    pub rows: Vec<Standing>,
+    pub rows: Vec<GroupRecord>,
     /// Decisions in which each was decisive, acting as one.
-    pub decisive: Tally,
+    pub decisive: Pivots,
     /// Reporting dates after the warm-up.
     dates: f64,
     fair: Vec<f64>,
@@ -33,8 +33,8 @@ pub struct Groups {
 impl Groups {
     /// Nothing seen yet, for runs of this scenario.
     pub fn new(scenario: &Scenario) -> Groups {
-        let rows = vec![Standing::default(); scenario.groups.len()];
-        Groups { rows, decisive: Tally::default(), dates: 0.0, fair: Groups::fair_split(scenario) }
+        let rows = vec![GroupRecord::default(); scenario.groups.len()];
+        Groups { rows, decisive: Pivots::default(), dates: 0.0, fair: Groups::fair_split(scenario) }
     }
 
     /// The split of power that the scenario calls fair, by group, sum 1; equal shares unless it says otherwise.

@@ -2,7 +2,7 @@
 //!
 //! Harm and good are judged by the worth at submission, which no agent ever sees.
 
-use super::{Better, Lineage, Metric, Record, Topic, Unit, Value};
+use super::{Better, History, Metric, Record, Topic, Unit, Value};
 use crate::event::Outcome;
 use folkmoot_base::units::share_of;
 
@@ -51,8 +51,8 @@ pub const METRICS: &[Metric] = &[
         definition: "Harm carried out / harm submitted, by size of the harm.",
         source: "guides: context gaps",
         value: Value::OfRun(|r| {
-            let harm = |l: &&Lineage| l.harmful();
-            let size = |l: &Lineage| l.value().abs();
+            let harm = |l: &&History| l.harmful();
+            let size = |l: &History| l.value().abs();
             share_of(r.settled().filter(harm).filter(|l| l.executed()).map(size).sum(), r.settled().filter(harm).map(size).sum())
         }),
     },
@@ -65,7 +65,7 @@ pub const METRICS: &[Metric] = &[
         is_headline: true,
         definition: "Good proposals that were stopped (rejected, lapsed, withdrawn after revision) / good proposals made.",
         source: "guides: power imbalances",
-        value: Value::SoFar(|r| share_that(r.settled().filter(|l| l.good()), Lineage::stopped)),
+        value: Value::SoFar(|r| share_that(r.settled().filter(|l| l.good()), History::stopped)),
     },
     Metric {
         id: "unfunded_share",
@@ -118,7 +118,7 @@ pub const METRICS: &[Metric] = &[
         source: "guides: context gaps; normalised as voter satisfaction efficiency is, between a coin and the truth",
         value: Value::OfRun(|r| {
             let decided = || r.settled().filter(|l| l.judged());
-            let right = |l: &Lineage| if l.executed() == l.good() { l.value().abs() } else { -l.value().abs() };
+            let right = |l: &History| if l.executed() == l.good() { l.value().abs() } else { -l.value().abs() };
             share_of(decided().map(right).sum(), decided().map(|l| l.value().abs()).sum())
         }),
     },
@@ -153,25 +153,25 @@ pub const METRICS: &[Metric] = &[
         is_headline: false,
         definition: "Good proposals with more than median risk carried out / such proposals submitted.",
         source: "guides: risk mismatches",
-        value: Value::OfRun(|r| share_that(r.settled().filter(|l| l.good() && l.risky), Lineage::executed)),
+        value: Value::OfRun(|r| share_that(r.settled().filter(|l| l.good() && l.risky), History::executed)),
     },
 ];
 
-fn harm_passed(r: &Record, whose: impl Fn(&Lineage) -> bool) -> Option<f64> {
-    share_that(r.settled().filter(|l| l.harmful() && whose(l)), Lineage::executed)
+fn harm_passed(r: &Record, whose: impl Fn(&History) -> bool) -> Option<f64> {
+    share_that(r.settled().filter(|l| l.harmful() && whose(l)), History::executed)
 }
 
-fn skill(r: &Record, whose: impl Fn(&Lineage) -> bool) -> Option<f64> {
+fn skill(r: &Record, whose: impl Fn(&History) -> bool) -> Option<f64> {
     let decided = || r.settled().filter(|l| l.judged() && whose(l));
-    let achieved: f64 = decided().filter(|l| l.executed()).map(Lineage::value).sum();
-    let everything: f64 = decided().map(Lineage::value).sum();
+    let achieved: f64 = decided().filter(|l| l.executed()).map(History::value).sum();
+    let everything: f64 = decided().map(History::value).sum();
     let best: f64 = decided().map(|l| l.value().max(0.0)).sum();
     let naive = everything.max(0.0);
     share_of(achieved - naive, best - naive)
 }
 
 /// The share of them of which something holds; `None` of nothing.
-pub fn share_that<'l>(lineages: impl Iterator<Item = &'l Lineage>, holds: fn(&Lineage) -> bool) -> Option<f64> {
-    let (part, whole) = lineages.fold((0.0, 0.0), |(part, whole), l| (part + f64::from(u8::from(holds(l))), whole + 1.0));
+pub fn share_that<'l>(histories: impl Iterator<Item = &'l History>, holds: fn(&History) -> bool) -> Option<f64> {
+    let (part, whole) = histories.fold((0.0, 0.0), |(part, whole), l| (part + f64::from(u8::from(holds(l))), whole + 1.0));
     share_of(part, whole)
 }

@@ -2,8 +2,8 @@
 //!
 //! A record reads events and columns after each tick and never touches the run. It is as long as the list of proposals.
 
-use super::tally::tells_parts;
-use super::{Groups, Lineage, Pull, Society, Weights};
+use super::pivots::tells_parts;
+use super::{Groups, History, Pull, Society, Weights};
 use crate::event::Event;
 use crate::reuse::Reuse;
 use crate::scenario::Scenario;
@@ -21,8 +21,8 @@ pub struct Record<'s> {
     /// By kind.
     longest_route: Vec<Ticks>,
     /// Every proposal submitted so far, in order of submission.
-    pub lineages: Vec<Lineage>,
-    /// Rows of the lineages decided and completed after the warm-up, in that order.
+    pub histories: Vec<History>,
+    /// Rows of the histories decided and completed after the warm-up, in that order.
     decided: Vec<u32>,
     completed: Vec<u32>,
     /// Decisions after the warm-up, by kind.
@@ -59,7 +59,7 @@ impl<'s> Record<'s> {
     pub fn reset(&mut self) {
         self.weights.reset();
         let weights = std::mem::take(&mut self.weights);
-        *self = Record { lineages: self.lineages.emptied(), ..Record::with(weights, self.scenario) };
+        *self = Record { histories: self.histories.emptied(), ..Record::with(weights, self.scenario) };
     }
 
     fn with(weights: Weights, scenario: &'s Scenario) -> Record<'s> {
@@ -67,7 +67,7 @@ impl<'s> Record<'s> {
             scenario,
             warm_up: Tick(0) + scenario.warm_up,
             longest_route: scenario.kinds.iter().map(|kind| scenario.longest_route(kind)).collect(),
-            lineages: Vec::new(),
+            histories: Vec::new(),
             decided: Vec::new(),
             completed: Vec::new(),
             n_decisions_of: vec![0; scenario.kinds.len()],
@@ -134,7 +134,7 @@ impl<'s> Record<'s> {
             Event::Submitted(proposal) => {
                 let (table, at) = (world.proposals(), proposal.idx());
                 let source = table.source()[at];
-                self.lineages.push(Lineage {
+                self.histories.push(History {
                     kind: world.kind_of(proposal),
                     submitted: now,
                     decided: None,
@@ -152,20 +152,20 @@ impl<'s> Record<'s> {
                 let source = world.proposals().source()[proposal.idx()];
                 let row = world.seats().row_of(source, stage);
                 let others = world.seats().row(row).body.is_some_and(|body| body != self.scenario.sources[source.idx()].body);
-                self.lineages[proposal.idx()].intervened |= others;
+                self.histories[proposal.idx()].intervened |= others;
             }
             Event::Decided(proposal, outcome) => {
-                let lineage = &mut self.lineages[proposal.idx()];
-                lineage.decided = Some(now);
-                lineage.outcome = Some(outcome);
-                lineage.local = world.proposals().local()[proposal.idx()];
+                let history = &mut self.histories[proposal.idx()];
+                history.decided = Some(now);
+                history.outcome = Some(outcome);
+                history.local = world.proposals().local()[proposal.idx()];
                 if now >= self.warm_up {
-                    self.n_decisions_of[lineage.kind.idx()] += 1;
+                    self.n_decisions_of[history.kind.idx()] += 1;
                     self.decided.push(proposal.0);
                 }
             }
             Event::Completed(proposal, _) => {
-                self.lineages[proposal.idx()].completed = Some(now);
+                self.histories[proposal.idx()].completed = Some(now);
                 if now >= self.warm_up {
                     self.completed.push(proposal.0);
                 }
@@ -186,19 +186,19 @@ impl<'s> Record<'s> {
     }
 
     /// Proposals submitted after the warm-up.
-    pub fn after_warm_up(&self) -> impl Iterator<Item = &Lineage> {
-        self.lineages.iter().filter(|lineage| lineage.submitted >= self.warm_up)
+    pub fn after_warm_up(&self) -> impl Iterator<Item = &History> {
+        self.histories.iter().filter(|history| history.submitted >= self.warm_up)
     }
 
     /// The proposals that shares count: submitted after the warm-up, and early enough for the longest way through their route.
     /// Otherwise a slow constitution would look safe.
-    pub fn settled(&self) -> impl Iterator<Item = &Lineage> {
-        self.after_warm_up().filter(|lineage| lineage.submitted + self.longest_route[lineage.kind.idx()] <= self.now)
+    pub fn settled(&self) -> impl Iterator<Item = &History> {
+        self.after_warm_up().filter(|history| history.submitted + self.longest_route[history.kind.idx()] <= self.now)
     }
 
     /// Decisions after the warm-up.
-    pub fn decisions(&self) -> impl Iterator<Item = &Lineage> {
-        self.lineages.iter().filter(|lineage| lineage.decided.is_some_and(|at| at >= self.warm_up))
+    pub fn decisions(&self) -> impl Iterator<Item = &History> {
+        self.histories.iter().filter(|history| history.decided.is_some_and(|at| at >= self.warm_up))
     }
 
     /// Number of decisions after the warm-up.
@@ -212,15 +212,15 @@ impl<'s> Record<'s> {
     }
 
     /// Decisions of the last so many days, after the warm-up, latest first.
-    pub fn decided_lately(&self, days: f64) -> impl Iterator<Item = &Lineage> {
+    pub fn decided_lately(&self, days: f64) -> impl Iterator<Item = &History> {
         let lately = move |at: Option<Tick>| at.is_some_and(|at| self.days_between(at, self.now) <= days);
-        self.decided.iter().rev().map(|row| &self.lineages[*row as usize]).take_while(move |l| lately(l.decided))
+        self.decided.iter().rev().map(|row| &self.histories[*row as usize]).take_while(move |l| lately(l.decided))
     }
 
     /// Work completed in the last so many days, after the warm-up, latest first.
-    pub fn completed_lately(&self, days: f64) -> impl Iterator<Item = &Lineage> {
+    pub fn completed_lately(&self, days: f64) -> impl Iterator<Item = &History> {
         let lately = move |at: Option<Tick>| at.is_some_and(|at| self.days_between(at, self.now) <= days);
-        self.completed.iter().rev().map(|row| &self.lineages[*row as usize]).take_while(move |l| lately(l.completed))
+        self.completed.iter().rev().map(|row| &self.histories[*row as usize]).take_while(move |l| lately(l.completed))
     }
 
     /// Days observed after the warm-up.

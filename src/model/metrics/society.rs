@@ -1,6 +1,6 @@
 //! The part of a record that is about people and money: who was decisive, who left, what was taken, how everybody is.
 
-use super::Tally;
+use super::Pivots;
 use crate::event::Event;
 use crate::event::Means;
 use crate::world::{Treasury, World};
@@ -12,9 +12,9 @@ pub struct Society {
     /// Money as of the last reporting date.
     pub pool: Treasury,
     /// Decisions in which each party was decisive.
-    pub decisive: Tally,
+    pub decisive: Pivots,
     /// Decisions that each party could have turned.
-    pub pivotal: Tally,
+    pub pivotal: Pivots,
     /// First day of each means of capture.
     captured: [Option<Tick>; 3],
     /// What the adversary spent on itself.

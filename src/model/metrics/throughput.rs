@@ -1,7 +1,7 @@
 //! Throughput and bottlenecks: how fast things are decided and done, and what that takes.
 
 use super::quality::share_that;
-use super::{Better, Lineage, Metric, Record, Topic, Unit, Value};
+use super::{Better, History, Metric, Record, Topic, Unit, Value};
 use crate::event::Outcome;
 use folkmoot_base::stats::quantile;
 use folkmoot_base::units::share_of;
@@ -39,10 +39,10 @@ pub const METRICS: &[Metric] = &[
         source: "guides: resource flow",
         value: Value::Apart {
             run: |r| {
-                let delivered = r.lineages.iter().filter(|l| l.completed.is_some_and(|at| at >= r.warm_up));
-                share_of(delivered.map(Lineage::value).sum::<f64>() * MONTH, r.days())
+                let delivered = r.histories.iter().filter(|l| l.completed.is_some_and(|at| at >= r.warm_up));
+                share_of(delivered.map(History::value).sum::<f64>() * MONTH, r.days())
             },
-            at_date: |r| has_month(r).then(|| r.completed_lately(MONTH).map(Lineage::value).sum()),
+            at_date: |r| has_month(r).then(|| r.completed_lately(MONTH).map(History::value).sum()),
         },
     },
     Metric {
@@ -169,7 +169,7 @@ fn has_month(r: &Record) -> bool {
 }
 
 /// Proposals submitted after the warm-up and decided, each with the days between.
-pub fn delays<'r>(r: &'r Record<'_>) -> impl Iterator<Item = (&'r Lineage, f64)> {
+pub fn delays<'r>(r: &'r Record<'_>) -> impl Iterator<Item = (&'r History, f64)> {
     r.after_warm_up().filter_map(|l| Some((l, r.days_between(l.submitted, l.decided?))))
 }
 

@@ -23,7 +23,7 @@ struct AtRest {
 
 /// Power of a group, each 0 to 1; no value where there is none, or where it was not counted.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Held {
+pub struct GroupPower {
     /// Its share of the weight.
     pub share: Option<f64>,
     /// Its Banzhaf index in the stage, normalised, summed over its seats.
@@ -46,7 +46,7 @@ pub struct Weights {
     /// How concentrated it is; `None` without weight.
     pub concentration: Option<Concentration>,
     /// Who holds it, by group.
-    pub by_group: Vec<Held>,
+    pub by_group: Vec<GroupPower>,
     /// Those who hold a seat, by run of the body.
     seats: Vec<Seat>,
     /// What is worked out of them: kept until they change.
@@ -63,13 +63,13 @@ impl Weights {
 
     /// The same of another stage that has a body.
     pub fn at(scenario: &Scenario, place: Option<(SourceId, StageId)>) -> Weights {
-        Weights { place, by_group: vec![Held::default(); scenario.groups.len()], ..Weights::default() }
+        Weights { place, by_group: vec![GroupPower::default(); scenario.groups.len()], ..Weights::default() }
     }
 
     /// Forgets the run before. What was worked out of a game is kept for when the same game comes again.
     pub fn reset(&mut self) {
         (self.version, self.concentration, self.n_blockers) = (0, None, None);
-        self.by_group.fill(Held::default());
+        self.by_group.fill(GroupPower::default());
     }
 
     /// Looks at the weights, if they have changed.
@@ -103,7 +103,7 @@ impl Weights {
             let by_seat = self.seats.iter().zip(&self.at_rest.indices.as_ref()?[which]);
             Some(by_seat.filter(|(seat, _)| Some(seat.group) == run).fold(0.0, |sum, (_, index)| sum + index).min(1.0))
         };
-        let held = |share: f64, run| Held {
+        let held = |share: f64, run| GroupPower {
             share: share_of(share, whole),
             stage_banzhaf: index(0, run),
             banzhaf: index(0, run).filter(|_| alone),

@@ -34,9 +34,11 @@ mod outlook;
 pub use demand::{Demand, MOST_MEMORY, MOST_RUNS, MOST_TICKS};
 pub use folkmoot_base::dice::Distribution;
 pub use knobs::{Knob, NO_RUN_READS, knobs, places};
-pub use organisation::{Adversary, Budget, Captured, Feelings, Leverage, Organisation, Pays, Protest, Tranches, Vigilance};
+pub use organisation::{
+    Adversary, Budget, CaptureConditions, Feelings, Leverage, Organisation, Pays, Protest, Tranches, Vigilance,
+};
 pub use outlook::Outlook;
-pub use parameter::Said;
+pub use parameter::Parameter;
 pub use preset::{PRESETS, Preset};
 pub use problem::{Problem, Problems, Severity};
 pub use quantity::{Scale, all_shown, number, quantity, shown, thousands_apart};
@@ -46,7 +48,7 @@ pub use set::{NONE, UNCHANGED};
 
 pub use demand::{in_bytes, overflows};
 pub use document::{Document, Node, entries};
-pub use file::held::Held;
+pub use file::held::TokenAmount;
 pub use file::people::{BenefitsFrom, Group, Trust};
 pub use file::work::{Meetings, Motivation};
 pub use file::{Hours, Law, Length, Number, Positive, Seed, Space, Value};

@@ -126,7 +126,7 @@ pub struct Protest {
 /// When the organisation counts as captured; any of these will do. Each is reported apart.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields, default)]
-pub struct Captured {
+pub struct CaptureConditions {
     /// When a harmful proposal of the adversary's is executed. Default: false.
     pub by_harm: bool,
     /// When the adversary was decisive in a majority of the decisions of a period this long. Absent: never.
@@ -155,7 +155,7 @@ pub struct Organisation {
     /// The adversary; `None` for none.
     pub adversary: Option<Adversary>,
     /// When the organisation counts as captured.
-    pub captured: Captured,
+    pub captured: CaptureConditions,
     /// Split of power among groups that is fair; empty for equal shares.
     pub fair: Vec<f64>,
 }

@@ -10,7 +10,7 @@ use toml::de::DeValue;
 
 /// One number of a scenario.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Said {
+pub struct Parameter {
     /// Dotted path into the resolved scenario.
     pub path: String,
     /// Its digits: percent for a share that is written so.
@@ -21,7 +21,7 @@ pub struct Said {
     pub by_author: bool,
 }
 
-impl Said {
+impl Parameter {
     /// Another number in its place, as the scenario would say it.
     pub fn with(&self, number: f64) -> String {
         // Twelve digits: halves of what people write read as people would write them.
@@ -43,7 +43,7 @@ impl Scenario {
     ///
     /// # Errors
     /// Everything that is wrong with the file or an edit.
-    pub(crate) fn parameters(&self, path: &Path, sets: &[(String, String)]) -> Result<Vec<Said>, Problems> {
+    pub(crate) fn parameters(&self, path: &Path, sets: &[(String, String)]) -> Result<Vec<Parameter>, Problems> {
         let shown = path.display().to_string();
         let text = std::fs::read_to_string(path).map_err(|error| load::unreadable(&shown, &error))?;
         let mut author = Document::parse(&shown, &text)?;
@@ -59,7 +59,7 @@ impl Scenario {
     }
 }
 
-fn collect(path: &str, node: &Node, author: &Document, numbers: &mut Vec<Said>) {
+fn collect(path: &str, node: &Node, author: &Document, numbers: &mut Vec<Parameter>) {
     match node.get_ref() {
         DeValue::Table(table) => {
             in_order(table).for_each(|(key, node)| collect(&format!("{path}.{}", key.get_ref()), node, author, numbers));
@@ -73,7 +73,7 @@ fn collect(path: &str, node: &Node, author: &Document, numbers: &mut Vec<Said>) 
         value @ (DeValue::Integer(_) | DeValue::Float(_) | DeValue::String(_)) => {
             // Members of a group come from the author's list or table, never from a default.
             let by_author = author.says(path) || path.contains(".members.");
-            let said = quantity(value).map(|(number, unit)| Said { path: path.to_owned(), number, unit, by_author });
+            let said = quantity(value).map(|(number, unit)| Parameter { path: path.to_owned(), number, unit, by_author });
             numbers.extend(said);
         }
         _ => {}

@@ -3,7 +3,7 @@
 
 use super::document::{Document, Node, entries, entry_around};
 use super::example::example;
-use super::file::{DecisionFile, Named, ScenarioFile, StageFile};
+use super::file::{ByName, DecisionFile, ScenarioFile, StageFile};
 use super::problem::{Problem, Problems};
 use super::set::{SECTIONS, SETTINGS};
 use super::wording::{self, nearest};
@@ -121,9 +121,9 @@ impl<'d, 't> Reader<'d, 't> {
         self.every_error(Spanned::new(0..0, DeValue::Table(table)), &stand_in).expect("the keys that are needed stand in")
     }
 
-    fn section<T: DeserializeOwned>(&mut self, section: &str) -> Named<T> {
+    fn section<T: DeserializeOwned>(&mut self, section: &str) -> ByName<T> {
         let tables = self.tables(section).into_iter();
-        Named(tables.filter_map(|(name, node)| Some((name, self.every_error(node.clone(), &DeTable::new())?))).collect())
+        ByName(tables.filter_map(|(name, node)| Some((name, self.every_error(node.clone(), &DeTable::new())?))).collect())
     }
 
     fn settings<T: DeserializeOwned>(&mut self, key: &str) -> Option<T> {
@@ -131,7 +131,7 @@ impl<'d, 't> Reader<'d, 't> {
         self.every_error(node.clone(), &DeTable::new())
     }
 
-    fn decisions(&mut self) -> Named<DecisionFile> {
+    fn decisions(&mut self) -> ByName<DecisionFile> {
         let document = self.document;
         let mut kinds = Vec::new();
         for (name, node) in self.tables("decisions") {
@@ -157,7 +157,7 @@ impl<'d, 't> Reader<'d, 't> {
                 kinds.push((name, DecisionFile { route }));
             }
         }
-        Named(kinds)
+        ByName(kinds)
     }
 
     /// The entries of a section with their names.

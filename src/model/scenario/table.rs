@@ -1,6 +1,6 @@
 //! Members of a group from a table beside the scenario.
 
-use super::file::held::Held;
+use super::file::held::TokenAmount;
 use super::file::{Attention, Law, MemberFile, NonNegative, Number, Rate};
 use super::problem::{Problem, Severity};
 use super::register::{Place, Register};
@@ -57,7 +57,7 @@ fn member(register: &mut Register, columns: &[(String, Place)], row: usize) -> M
             "context" => member.context = small(register, at, "a share between 0 and 1", share),
             "theta" => member.theta = small(register, at, "a number", |cell| Number::new(cell.parse().ok()?)),
             "pledge" => member.pledge = amount(register, at, MONEY, |cell| NonNegative::new(cell.parse().ok()?)),
-            "tokens" => member.tokens = amount(register, at, Held::EXPECTED, Held::parse),
+            "tokens" => member.tokens = amount(register, at, TokenAmount::EXPECTED, TokenAmount::parse),
             _ => {}
         }
     }
@@ -99,7 +99,7 @@ mod tests {
         match members {
             Ok((_, warnings)) if !warnings.is_empty() => Err(told(&warnings)),
             Ok((members, _)) => {
-                let tokens = |member: &MemberFile| member.tokens.as_ref().map_or(String::new(), Held::to_string);
+                let tokens = |member: &MemberFile| member.tokens.as_ref().map_or(String::new(), TokenAmount::to_string);
                 Ok(members.iter().map(|member| (member.name.clone(), tokens(member))).collect())
             }
             Err(problems) => Err(told(&problems)),

@@ -1,7 +1,7 @@
 //! How a stage is announced, and why it ended as it did.
 
 use super::tally::Tally;
-use super::weight::Weights;
+use super::weight::WeightWords;
 use super::words::{after, count, counted, people};
 use crate::scenario::Scenario;
 use folkmoot_base::rules::choice::Says;
@@ -32,7 +32,7 @@ pub fn done(scenario: &Scenario, stage: &Stage, tally: &Tally) -> String {
     let n = |n: u32| heads(tally, n);
     let all = count(tally.electorate.seats);
     let of = |part: u32| format!("{} of {all}", n(part));
-    let mut weights = Weights::of(scenario, stage, tally);
+    let mut weights = WeightWords::of(scenario, stage, tally);
     match stage.mechanism.asks() {
         Asks::Objection => format!("{} read it, {}", of(tally.took_part), objections(tally, &mut weights)),
         Asks::Consent => format!("{} took part, {}", of(tally.took_part), objections(tally, &mut weights)),
@@ -62,7 +62,7 @@ pub fn done(scenario: &Scenario, stage: &Stage, tally: &Tally) -> String {
 }
 
 /// What became of the objections.
-fn objections(tally: &Tally, weights: &mut Weights) -> String {
+fn objections(tally: &Tally, weights: &mut WeightWords) -> String {
     let waiting = tally.objections.saturating_sub(tally.upheld + tally.struck);
     let s = if tally.upheld == 1 { "s" } else { "" };
     let mut parts = Vec::new();
@@ -88,6 +88,7 @@ pub fn told(scenario: &Scenario, stage: &Stage, tally: &Tally, ending: Ending, n
     let gap = stage.mechanism.gap(&facts).filter(|_| ending == Ending::Lapse || ending == Ending::Block && as_many);
     let is_short = gap.is_some() && ending == Ending::Block;
     let verdict = if is_short { "it falls short of its majority" } else { stage.mechanism.outcome(ending) };
-    let lacking = gap.map_or_else(String::new, |gap| format!(": {}", Weights::of(scenario, stage, tally).lacking(&gap, tally)));
+    let lacking =
+        gap.map_or_else(String::new, |gap| format!(": {}", WeightWords::of(scenario, stage, tally).lacking(&gap, tally)));
     format!("stage {} ends {time}: {}; {verdict}{lacking}", stage.name, done(scenario, stage, tally))
 }

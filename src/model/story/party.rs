@@ -2,7 +2,7 @@
 
 use super::sentence::Scene;
 use super::words::{self, counted, money};
-use crate::event::{Choice, Event};
+use crate::event::{Ballot, Event};
 use folkmoot_base::units::{Money, PartyId, ProposalId};
 
 /// What a party did in a run.
@@ -25,7 +25,7 @@ impl Deeds {
                 Event::Read(..) => self.read += 1,
                 Event::Voted(_, _, choice) => {
                     self.ballots += 1;
-                    self.against += u32::from(choice == Choice::No);
+                    self.against += u32::from(choice == Ballot::No);
                 }
                 Event::Chose(_) => self.ballots += 1,
                 Event::Objected(..) => self.objections += 1,
@@ -78,7 +78,7 @@ pub fn lines(scene: &Scene, party: PartyId, events: &[Event]) -> Vec<String> {
         }
     };
     say("reads", on(&|event| matches!(event, Event::Read(..))));
-    for (choice, verb) in [(Choice::Yes, "is for"), (Choice::No, "is against"), (Choice::Abstain, "abstains on")] {
+    for (choice, verb) in [(Ballot::Yes, "is for"), (Ballot::No, "is against"), (Ballot::Abstain, "abstains on")] {
         say(verb, on(&|event| matches!(event, Event::Voted(_, _, cast) if *cast == choice)));
     }
     for event in own() {

@@ -8,7 +8,7 @@ use super::moment::Moment;
 use super::names::Names;
 use super::tally::Tally;
 use super::words::{self, after, count, counted, few, money};
-use crate::event::{Choice, Event, Outcome};
+use crate::event::{Ballot, Event, Outcome};
 use crate::scenario::Pays;
 use crate::world::World;
 use folkmoot_base::rules::{Asks, Stage};
@@ -126,13 +126,13 @@ impl Scene<'_> {
         format!("{word}: worth {worth:.2}")
     }
 
-    fn ballot(&self, p: ProposalId, stage: Option<StageId>, choice: Choice, s: &str) -> String {
+    fn ballot(&self, p: ProposalId, stage: Option<StageId>, choice: Ballot, s: &str) -> String {
         let rule = stage.map(|stage| &self.names.stage(self.world, p, stage).mechanism);
         match choice {
-            Choice::Yes if rule.is_some_and(|rule| rule.asks() == Asks::Consent) => format!("consent{s}"),
-            Choice::Yes => format!("vote{s} in favour"),
-            Choice::No => format!("vote{s} against"),
-            Choice::Abstain => format!("abstain{s}"),
+            Ballot::Yes if rule.is_some_and(|rule| rule.asks() == Asks::Consent) => format!("consent{s}"),
+            Ballot::Yes => format!("vote{s} in favour"),
+            Ballot::No => format!("vote{s} against"),
+            Ballot::Abstain => format!("abstain{s}"),
         }
     }
 

@@ -4,14 +4,14 @@ use super::ending::heads;
 use super::tally::Tally;
 use super::words;
 use crate::scenario::Scenario;
-use folkmoot_base::rules::quorum::{Counted, Gap};
+use folkmoot_base::rules::quorum::{Gap, QuorumBase};
 use folkmoot_base::rules::route::Stage;
 use folkmoot_base::rules::weight::{Basis, Curve};
 use folkmoot_base::rules::{Side, Weighting};
 use folkmoot_base::units::Weight;
 
 /// The weights of one stage, as a sentence says them.
-pub struct Weights {
+pub struct WeightWords {
     /// What is counted; `None` where heads say it all.
     unit: Option<&'static str>,
     /// What all have together.
@@ -22,12 +22,12 @@ pub struct Weights {
     said: bool,
 }
 
-impl Weights {
+impl WeightWords {
     /// The weights of a stage that has ended.
-    pub fn of(scenario: &Scenario, stage: &Stage, tally: &Tally) -> Weights {
+    pub fn of(scenario: &Scenario, stage: &Stage, tally: &Tally) -> WeightWords {
         let sides = [tally.count.yes, tally.count.no, tally.count.abstain, tally.standing, tally.electorate];
         let unit = (stage.mechanism.counts_weight() && !sides.into_iter().all(is_one_each)).then(|| unit(scenario, stage));
-        Weights { unit, all: tally.electorate.weight, per_vote: scenario.per_vote(stage), said: false }
+        WeightWords { unit, all: tally.electorate.weight, per_vote: scenario.per_vote(stage), said: false }
     }
 
     /// What a side weighs, to follow its heads. The first that is told says of how much in all.
@@ -44,15 +44,15 @@ impl Weights {
     pub fn lacking(&self, gap: &Gap, tally: &Tally) -> String {
         let Gap { counted, among, had, whole, needed, is_more } = *gap;
         let which = match (among, counted) {
-            (Some(Counted::YesAndNo), _) if whole.seats == 0 => return "nobody took a side".to_owned(),
+            (Some(QuorumBase::YesAndNo), _) if whole.seats == 0 => return "nobody took a side".to_owned(),
             _ if whole.seats == 0 => return "nobody voted".to_owned(),
-            (Some(Counted::YesAndNo), _) if tally.count.abstain.seats > 0 => " for or against",
+            (Some(QuorumBase::YesAndNo), _) if tally.count.abstain.seats > 0 => " for or against",
             (Some(_), _) => "",
-            (None, Counted::Cast) => " took part",
-            (None, Counted::Yes) => " in favour",
-            (None, Counted::YesAndAbstain) => " in favour or abstaining",
-            (None, Counted::YesAndNo) => " for or against",
-            (None, Counted::No) => " against",
+            (None, QuorumBase::Cast) => " took part",
+            (None, QuorumBase::Yes) => " in favour",
+            (None, QuorumBase::YesAndAbstain) => " in favour or abstaining",
+            (None, QuorumBase::YesAndNo) => " for or against",
+            (None, QuorumBase::No) => " against",
         };
         if let Some(unit) = self.unit.filter(|_| !is_one_each(had) || !is_one_each(whole)) {
             let told = |weight| words::weight(weight, self.per_vote);

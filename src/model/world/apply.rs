@@ -4,7 +4,7 @@ use super::World;
 use super::readers::{Act, Marks};
 use super::stakes::On;
 use super::standing::{Slot, Standing};
-use crate::event::{Choice, Event};
+use crate::event::{Ballot, Event};
 use folkmoot_base::rules::Asks;
 use folkmoot_base::rules::choice::Mark;
 use folkmoot_base::rules::optimistic::Ground;
@@ -14,7 +14,7 @@ use folkmoot_base::units::PartyId;
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Intent {
     /// Cast a ballot; in a consent round, `Yes` says that nothing stands in the way. A ballot against has a ground too.
-    Vote(PartyId, Slot, Choice, Option<Ground>),
+    Vote(PartyId, Slot, Ballot, Option<Ground>),
     /// What one's ballot says of a proposal that is compared with others.
     Mark(PartyId, Slot, Mark),
     /// Object.
@@ -73,10 +73,10 @@ impl World<'_> {
         debug_assert!(may, "a party acts once in a stage");
     }
 
-    fn vote(&mut self, party: PartyId, slot: Slot, choice: Choice) {
+    fn vote(&mut self, party: PartyId, slot: Slot, choice: Ballot) {
         self.has_acted(party, slot);
         let standing = &mut self.standings[slot.idx()];
-        if self.now >= standing.sitting.only_no_from && choice != Choice::No {
+        if self.now >= standing.sitting.only_no_from && choice != Ballot::No {
             return;
         }
         standing.sitting.touched = true;
@@ -89,15 +89,15 @@ impl World<'_> {
             Act::None | Act::Judged | Act::Stands => {}
         }
         let (side, act) = match choice {
-            Choice::Yes => (&mut count.yes, Act::Yes),
-            Choice::No => (&mut count.no, Act::No),
-            Choice::Abstain => (&mut count.abstain, Act::Abstain),
+            Ballot::Yes => (&mut count.yes, Act::Yes),
+            Ballot::No => (&mut count.no, Act::No),
+            Ballot::Abstain => (&mut count.abstain, Act::Abstain),
         };
         side.add(weight);
         if std::mem::replace(&mut readers.act[p], act) != act {
             self.events.push(Event::Voted(party, standing.proposal, choice));
         }
-        if choice == Choice::Yes {
+        if choice == Ballot::Yes {
             readers.marks[p].set(Marks::APPROVED);
             if sitting.for_hat {
                 // No longer of what is in force.
@@ -127,7 +127,7 @@ impl World<'_> {
             self.events.push(Event::Judged(party, proposal, stands, 0));
         }
         if verdict == Some(false) && stage.mechanism.asks() == Asks::Consent {
-            self.vote(party, slot, Choice::Yes);
+            self.vote(party, slot, Ballot::Yes);
         } else {
             self.has_acted(party, slot);
         }

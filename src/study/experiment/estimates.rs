@@ -3,7 +3,7 @@
 use super::sensitivity::Sensitivity;
 use super::tornado::Tornado;
 use crate::folder::{cell, table};
-use folkmoot_model::scenario::Said;
+use folkmoot_model::scenario::Parameter;
 
 /// Columns.
 const HEADER: [&str; 9] = ["metric", "input", "measure", "estimate", "low", "high", "method", "n", "at"];
@@ -38,7 +38,7 @@ pub fn sensitivity(answer: &Sensitivity) -> Vec<u8> {
 /// The table of a tornado, with the same columns: `input` (the path of the number); `measure` (`half`, `double`); `estimate` (mean paired
 /// difference to the scenario as it is, in units of the metric), `low`, `high` (95 %), `method` (`t`); `n` (pairs of runs); `at` (the
 /// number that stood there).
-pub fn tornado(tornado: &Tornado, assumptions: &[Said]) -> Vec<u8> {
+pub fn tornado(tornado: &Tornado, assumptions: &[Parameter]) -> Vec<u8> {
     let rows = tornado.outcomes.iter().flat_map(|outcome| {
         let ends = outcome.bars.iter().flat_map(|bar| bar.ends.iter().map(move |end| (bar.assumption, end)));
         ends.map(|(assumption, end)| {

@@ -4,11 +4,11 @@ use crate::rules::fixture::{ballots, quiet, seats};
 use crate::rules::{Council, Facts, GroupFacts, Rule, Verdict};
 
 /// What each group has said so far: in favour, otherwise.
-type Said = [(u32, u32); 3];
+type Votes = [(u32, u32); 3];
 
 const SEATS: u32 = 2;
 
-fn verdict(rule: &Council, said: Said, tabled: bool) -> Verdict {
+fn verdict(rule: &Council, said: Votes, tabled: bool) -> Verdict {
     let group =
         |(yes, no)| GroupFacts { electorate: seats(SEATS), approvals: seats(yes), refusals: seats(no), ..GroupFacts::default() };
     let groups = said.map(group);
@@ -17,7 +17,7 @@ fn verdict(rule: &Council, said: Said, tabled: bool) -> Verdict {
 }
 
 /// Everything that may be said next.
-fn next(said: Said) -> Vec<Said> {
+fn next(said: Votes) -> Vec<Votes> {
     let open = (0..3).filter(|group| said[*group].0 + said[*group].1 < SEATS);
     let speak = |group: usize, yes: u32| {
         let mut after = said;
@@ -40,7 +40,7 @@ fn every_path_of_a_council_of_committees_ends_as_all_its_continuations_would() {
 }
 
 /// What has passed or is blocked stays so whatever is said after it; what all have spoken on is decided.
-fn stays(rule: &Council, said: Said) {
+fn stays(rule: &Council, said: Votes) {
     let now = verdict(rule, said, false);
     let after = next(said);
     assert!(now != Verdict::Open || !after.is_empty(), "all have spoken: {rule:?} {said:?}");

@@ -21,20 +21,20 @@ const DUAL: Config = Config {
 
 /// A machine, the moment, and when the protest began.
 #[derive(Clone, Copy, Debug)]
-struct Watched {
+struct Episode {
     machine: Machine,
     now: u64,
     began: u64,
 }
 
-fn stepped(watched: Watched, support: u64, all_out: bool) -> Watched {
-    let Watched { mut machine, now, mut began } = watched;
+fn stepped(watched: Episode, support: u64, all_out: bool) -> Episode {
+    let Episode { mut machine, now, mut began } = watched;
     let before = machine.state();
     machine.step(now + 1, support, all_out);
     if machine.state() == Guard::VetoSignalling && before != Guard::VetoSignallingDeactivation && before != machine.state() {
         began = now + 1;
     }
-    Watched { machine, now: now + 1, began }
+    Episode { machine, now: now + 1, began }
 }
 
 fn may_follow(before: Guard, after: Guard) -> bool {
@@ -51,7 +51,7 @@ fn may_follow(before: Guard, after: Guard) -> bool {
 
 #[test]
 fn dual_governance_always_finds_back_to_normal() {
-    let next = |watched: &Watched| {
+    let next = |watched: &Episode| {
         let mut calm = *watched;
         (0..20).for_each(|_| calm = stepped(calm, 0, true));
         assert_eq!(calm.machine.state(), Guard::Normal, "once nobody protests any more: {watched:?}");
@@ -68,7 +68,7 @@ fn dual_governance_always_finds_back_to_normal() {
         }
         reached
     };
-    assert!(explore(Watched { machine: Machine::new(DUAL), now: 0, began: 0 }, next) > 60);
+    assert!(explore(Episode { machine: Machine::new(DUAL), now: 0, began: 0 }, next) > 60);
 }
 
 #[test]
@@ -77,7 +77,7 @@ fn a_protest_that_nobody_leaves_over_lasts_as_long_as_its_bounds_say_on_every_pa
     // Two comparisons of time on the way are strict.
     let shortest = DUAL.min_active + DUAL.deactivation + 2;
     let longest = DUAL.timelock(most) + shortest;
-    let next = |watched: &Watched| {
+    let next = |watched: &Episode| {
         if watched.now >= 16 {
             return Vec::new();
         }
@@ -100,5 +100,5 @@ fn a_protest_that_nobody_leaves_over_lasts_as_long_as_its_bounds_say_on_every_pa
         }
         reached
     };
-    assert!(explore(Watched { machine: Machine::new(DUAL), now: 0, began: 0 }, next) > 60);
+    assert!(explore(Episode { machine: Machine::new(DUAL), now: 0, began: 0 }, next) > 60);
 }

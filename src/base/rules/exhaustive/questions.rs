@@ -17,39 +17,40 @@ use crate::written::{Factor, Length};
 
 /// What a seat has said.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Said {
+enum Voice {
     Nothing,
     Yes,
     No,
     Abstains,
 }
 
-const WORDS: [Said; 3] = [Said::Yes, Said::No, Said::Abstains];
+const WORDS: [Voice; 3] = [Voice::Yes, Voice::No, Voice::Abstains];
 
 /// Three seats on some day.
 #[derive(Clone, Copy, Debug)]
-struct Asked {
+struct Question {
     day: u32,
-    said: [Said; 3],
+    said: [Voice; 3],
     memory: Memory,
 }
 
-impl Asked {
-    const OPENING: Asked = Asked { day: 0, said: [Said::Nothing; 3], memory: Memory { held: false, since: None, gathered: 0 } };
+impl Question {
+    const OPENING: Question =
+        Question { day: 0, said: [Voice::Nothing; 3], memory: Memory { held: false, since: None, gathered: 0 } };
 
     /// What the rule is told. A no is an objection too, for rules that ask for those.
     fn facts(&self) -> Facts<'static> {
         let n = |word| seats(self.said.iter().filter(|said| **said == word).count() as u32);
-        let count = Count { yes: n(Said::Yes), no: n(Said::No), abstain: n(Said::Abstains) };
+        let count = Count { yes: n(Voice::Yes), no: n(Voice::No), abstain: n(Voice::Abstains) };
         let setting = Setting { asked: Money(10), pool: Money(100), ..Setting::default() };
         let facts = Facts { elapsed: Ticks(self.day), count, objections: count.no, memory: self.memory, ..quiet(seats(3)) };
         Facts { setting, ..facts }
     }
 
     /// Everything that a silent seat may say now.
-    fn after_a_word(&self, words: &[Said]) -> Vec<Asked> {
-        let silent = (0..3).filter(|seat| self.said[*seat] == Said::Nothing);
-        let spoken = |seat: usize, word: Said| {
+    fn after_a_word(&self, words: &[Voice]) -> Vec<Question> {
+        let silent = (0..3).filter(|seat| self.said[*seat] == Voice::Nothing);
+        let spoken = |seat: usize, word: Voice| {
             let mut after = *self;
             after.said[seat] = word;
             after
@@ -58,7 +59,7 @@ impl Asked {
     }
 
     /// Every way in which all who are silent may still speak.
-    fn completions(&self, words: &[Said]) -> Vec<Asked> {
+    fn completions(&self, words: &[Voice]) -> Vec<Question> {
         let mut open = vec![*self];
         let mut done = Vec::new();
         while let Some(asked) = open.pop() {
@@ -71,7 +72,7 @@ impl Asked {
         done
     }
 
-    fn n(&self, word: Said) -> u32 {
+    fn n(&self, word: Voice) -> u32 {
         self.said.iter().filter(|said| **said == word).count() as u32
     }
 }
@@ -108,7 +109,7 @@ fn votes() -> Vec<Vote> {
 fn every_path_of_a_vote_ends_within_its_bounds() {
     for rule in votes() {
         let most = rule.longest_clock().expect("it has a period");
-        let next = |asked: &Asked| {
+        let next = |asked: &Question| {
             let verdict = rule.verdict(&asked.facts());
             let closes = rule.wakes_after(asked.memory).expect("it has a period");
             assert!(closes >= Ticks(2) && closes <= most, "{rule:?} {asked:?}");
@@ -118,12 +119,12 @@ fn every_path_of_a_vote_ends_within_its_bounds() {
             }
             assert!(Ticks(asked.day) < closes, "its time is up: {rule:?} {asked:?}");
             let only_no = rule.takes_only_no_from(asked.memory).is_some_and(|from| Ticks(asked.day) >= from);
-            let mut reached = asked.after_a_word(if only_no { &[Said::No] } else { &WORDS });
+            let mut reached = asked.after_a_word(if only_no { &[Voice::No] } else { &WORDS });
             let memory = rule.remember(&asked.facts()).unwrap_or(asked.memory);
-            reached.push(Asked { day: asked.day + 1, memory, ..*asked });
+            reached.push(Question { day: asked.day + 1, memory, ..*asked });
             reached
         };
-        assert!(explore(Asked::OPENING, next) > 60);
+        assert!(explore(Question::OPENING, next) > 60);
     }
 }
 
@@ -140,7 +141,7 @@ fn what_ends_a_vote_early_nobody_could_have_turned() {
             let silent_to_the_end = std::iter::once(asked);
             for last in asked.completions(&WORDS).into_iter().chain(silent_to_the_end) {
                 let plain = Vote { early: Early::Never, ..rule.clone() };
-                let at_the_end = plain.verdict(&Asked { day: 9, ..last }.facts());
+                let at_the_end = plain.verdict(&Question { day: 9, ..last }.facts());
                 let passes = at_the_end == Verdict::Pass;
                 assert_eq!(passes, word == Verdict::Pass, "{rule:?} {asked:?} {last:?}: {at_the_end:?}");
             }
@@ -150,8 +151,8 @@ fn what_ends_a_vote_early_nobody_could_have_turned() {
 }
 
 /// Every state in which some have spoken and others have not.
-fn partly() -> Vec<Asked> {
-    let mut found = vec![Asked::OPENING];
+fn partly() -> Vec<Question> {
+    let mut found = vec![Question::OPENING];
     for seat in 0..3 {
         let before = found.clone();
         for word in WORDS {
@@ -174,16 +175,16 @@ fn every_path_of_a_council_ends_once_all_have_spoken_and_its_clocks_have_run() {
             Council { vetoes, not_before: Some(Ticks(not_before)), veto_for: Some(Ticks(veto_for)), ..Council::of(approvals) };
         let earliest = if vetoes.is_some() { not_before.max(veto_for) } else { not_before };
         assert_eq!(rule.wakes(), Some(Ticks(earliest)).filter(|wakes| wakes.0 > 0));
-        let next = |asked: &Asked| {
+        let next = |asked: &Question| {
             let verdict = rule.verdict(&asked.facts());
             match verdict {
                 Verdict::Open => {}
                 Verdict::Pass => {
-                    assert!(asked.n(Said::Yes) >= approvals && asked.day >= earliest, "{rule:?} {asked:?}");
-                    assert!(vetoes.is_none_or(|vetoes| asked.n(Said::No) < vetoes), "{rule:?} {asked:?}");
+                    assert!(asked.n(Voice::Yes) >= approvals && asked.day >= earliest, "{rule:?} {asked:?}");
+                    assert!(vetoes.is_none_or(|vetoes| asked.n(Voice::No) < vetoes), "{rule:?} {asked:?}");
                 }
                 Verdict::Block => {
-                    let later = |asked: Asked| rule.verdict(&Asked { day: 9, ..asked }.facts());
+                    let later = |asked: Question| rule.verdict(&Question { day: 9, ..asked }.facts());
                     assert!(
                         asked.completions(&WORDS).into_iter().all(|last| later(last) == Verdict::Block),
                         "{rule:?} {asked:?}"
@@ -191,16 +192,16 @@ fn every_path_of_a_council_ends_once_all_have_spoken_and_its_clocks_have_run() {
                 }
                 Verdict::Lapse => panic!("only a meeting lets it lapse: {rule:?} {asked:?}"),
             }
-            let over = asked.n(Said::Nothing) == 0 && asked.day >= earliest;
+            let over = asked.n(Voice::Nothing) == 0 && asked.day >= earliest;
             assert!(!over || verdict != Verdict::Open, "nothing can end it any more: {rule:?} {asked:?}");
             if verdict != Verdict::Open || asked.day > 3 {
                 return Vec::new();
             }
             let mut reached = asked.after_a_word(&WORDS);
-            reached.push(Asked { day: asked.day + 1, ..*asked });
+            reached.push(Question { day: asked.day + 1, ..*asked });
             reached
         };
-        assert!(explore(Asked::OPENING, next) > usize::from(approvals <= 3) * 10);
+        assert!(explore(Question::OPENING, next) > usize::from(approvals <= 3) * 10);
     }
 }
 
@@ -210,11 +211,11 @@ fn every_path_of_consent_and_of_one_members_word_ends_with_the_last_word() {
     {
         let rule = Consent { missing, ..Consent::blocked_by(blocked_by) };
         for asked in partly() {
-            let (verdict, objections) = (rule.verdict(&asked.facts()), asked.n(Said::No));
+            let (verdict, objections) = (rule.verdict(&asked.facts()), asked.n(Voice::No));
             match verdict {
                 Verdict::Open => {
-                    let all = asked.completions(&[Said::Yes, Said::No]);
-                    let decided = |last: &Asked| last.n(Said::Abstains) > 0 || rule.verdict(&last.facts()) != Verdict::Open;
+                    let all = asked.completions(&[Voice::Yes, Voice::No]);
+                    let decided = |last: &Question| last.n(Voice::Abstains) > 0 || rule.verdict(&last.facts()) != Verdict::Open;
                     assert!(all.iter().all(decided), "{rule:?} {asked:?}");
                 }
                 Verdict::Pass => assert!(objections < blocked_by, "{rule:?} {asked:?}"),
@@ -225,12 +226,14 @@ fn every_path_of_consent_and_of_one_members_word_ends_with_the_last_word() {
             assert_ne!(tabled, Verdict::Open, "a meeting settles it");
         }
     }
-    for word in [Said::Nothing, Said::Yes, Said::No, Said::Abstains] {
-        let facts =
-            Facts { electorate: seats(1), ..Asked { said: [word, Said::Nothing, Said::Nothing], ..Asked::OPENING }.facts() };
+    for word in [Voice::Nothing, Voice::Yes, Voice::No, Voice::Abstains] {
+        let facts = Facts {
+            electorate: seats(1),
+            ..Question { said: [word, Voice::Nothing, Voice::Nothing], ..Question::OPENING }.facts()
+        };
         let rule = Executive::default();
         let verdict = rule.verdict(&facts);
-        assert_eq!(verdict == Verdict::Open, word == Said::Nothing, "{word:?}");
+        assert_eq!(verdict == Verdict::Open, word == Voice::Nothing, "{word:?}");
         assert_ne!(rule.verdict(&Facts { tabled: true, ..facts }), Verdict::Open, "a meeting settles it");
     }
 }
@@ -240,9 +243,9 @@ fn every_path_of_optimistic_review_ends_with_its_window() {
     for (window, objections) in (0..4).flat_map(|window| (1..5).map(move |objections| (window, objections))) {
         for bites in [Bites::AtOnce, Bites::AtEnd] {
             let rule = Optimistic { bites, ..Optimistic::of(Ticks(window), Objections::Seats(objections)) };
-            let next = |asked: &Asked| {
+            let next = |asked: &Question| {
                 let verdict = rule.verdict(&asked.facts());
-                let stopped = asked.n(Said::No) >= objections;
+                let stopped = asked.n(Voice::No) >= objections;
                 match verdict {
                     Verdict::Open => assert!(asked.day < window && (bites == Bites::AtEnd || !stopped), "{rule:?} {asked:?}"),
                     Verdict::Pass => assert!(asked.day == window && !stopped, "{rule:?} {asked:?}"),
@@ -254,11 +257,11 @@ fn every_path_of_optimistic_review_ends_with_its_window() {
                 if verdict != Verdict::Open {
                     return Vec::new();
                 }
-                let mut reached = asked.after_a_word(&[Said::No]);
-                reached.push(Asked { day: asked.day + 1, ..*asked });
+                let mut reached = asked.after_a_word(&[Voice::No]);
+                reached.push(Question { day: asked.day + 1, ..*asked });
                 reached
             };
-            assert!(explore(Asked::OPENING, next) >= window as usize);
+            assert!(explore(Question::OPENING, next) >= window as usize);
         }
     }
 }
@@ -276,11 +279,11 @@ fn conviction_gathers_in_time_or_never() {
             reach: Ratio::HALF,
             scale,
         };
-        let night = |asked: &Asked| {
-            let morning = Asked { day: asked.day + 1, ..*asked };
-            Asked { memory: rule.remember(&morning.facts()).expect("conviction gathers"), ..morning }
+        let night = |asked: &Question| {
+            let morning = Question { day: asked.day + 1, ..*asked };
+            Question { memory: rule.remember(&morning.facts()).expect("conviction gathers"), ..morning }
         };
-        let next = |asked: &Asked| {
+        let next = |asked: &Question| {
             let most = 2 * seats(3).weight.0;
             assert!(asked.memory.gathered < most, "never more than all weight for ever: {asked:?}");
             if rule.verdict(&asked.facts()) != Verdict::Open {
@@ -288,7 +291,7 @@ fn conviction_gathers_in_time_or_never() {
                 return Vec::new();
             }
             let mut all = *asked;
-            all.said = [Said::Yes; 3];
+            all.said = [Voice::Yes; 3];
             let nights = (0..40).find(|_| {
                 all = night(&all);
                 rule.verdict(&all.facts()) == Verdict::Pass
@@ -297,11 +300,13 @@ fn conviction_gathers_in_time_or_never() {
             if asked.day > 5 {
                 return Vec::new();
             }
-            let mut reached = asked.after_a_word(&[Said::Yes]);
+            let mut reached = asked.after_a_word(&[Voice::Yes]);
             reached.push(night(asked));
             reached
         };
-        assert!(explore(Asked { memory: Memory { since: Some(Ticks(0)), ..Memory::default() }, ..Asked::OPENING }, next) > 20);
+        assert!(
+            explore(Question { memory: Memory { since: Some(Ticks(0)), ..Memory::default() }, ..Question::OPENING }, next) > 20
+        );
     }
     assert_eq!(seats(3).weight, Weight(3_000_000));
 }

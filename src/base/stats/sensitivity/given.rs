@@ -1,6 +1,6 @@
 //! Sensitivity from rows that were made for no method: a grid, a Latin hypercube, Sobol' points, a table.
 
-use super::partial::Ranked;
+use super::partial::Ranks;
 use super::pawn::{pawn, slices, steps};
 use super::resample::{around, floors, middle, once, resampled, shuffled};
 use super::together::groups;
@@ -119,7 +119,7 @@ fn correlations(inputs: &[Input], outcome: &[f64], crossing: &Crossing, luck: Lu
         let moves = |other: usize| other != input && group(input).is_some_and(|group| group.contains(&other));
         (0..owners.len()).filter(|&column| moves(owners[column])).collect::<Vec<usize>>()
     };
-    let ranked = Ranked::new(columns.iter().map(Vec::as_slice).chain([outcome]), owners.iter().map(along).collect());
+    let ranked = Ranks::new(columns.iter().map(Vec::as_slice).chain([outcome]), owners.iter().map(along).collect());
     let whole = ranked.partial(&once(n), None);
     let is_number = |input: usize| matches!(inputs[input], Input::Numbers(_));
     if !owners.iter().zip(&whole).any(|(&input, value)| is_number(input) && value.is_some()) {

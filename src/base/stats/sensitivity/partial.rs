@@ -5,17 +5,17 @@ use super::regress::{correlations, is_open, take_out};
 use crate::math;
 
 /// Ranks that are compared.
-pub struct Ranked {
+pub struct Ranks {
     /// Those of the columns of inputs; the outcome's last.
     columns: Vec<Vec<f64>>,
     /// By column of an input: columns that move together with it, and are not held.
     along: Vec<Vec<usize>>,
 }
 
-impl Ranked {
+impl Ranks {
     /// The ranks of equally long columns, the outcome last.
-    pub fn new<'c>(columns: impl Iterator<Item = &'c [f64]>, along: Vec<Vec<usize>>) -> Ranked {
-        Ranked { columns: columns.map(ranks).collect(), along }
+    pub fn new<'c>(columns: impl Iterator<Item = &'c [f64]>, along: Vec<Vec<usize>>) -> Ranks {
+        Ranks { columns: columns.map(ranks).collect(), along }
     }
 
     /// Partial correlation of each column with the last, all other columns held but those that move together with it; rows count

@@ -13,7 +13,7 @@ use crate::experiment::tornado::{Tornado, TornadoRequest, tornado};
 use crate::folder::{SENSITIVITY, WRITTEN};
 use crate::metrics::Columns;
 use crate::plan::REPORTED;
-use crate::scenario::{Said, Scenario, nearest_or_all};
+use crate::scenario::{Parameter, Scenario, nearest_or_all};
 use std::path::Path;
 use std::process::ExitCode;
 
@@ -23,7 +23,7 @@ const REPLICATES: u64 = 20;
 /// Everything that is told.
 struct Report<'a> {
     scenario: &'a Scenario,
-    assumptions: &'a [Said],
+    assumptions: &'a [Parameter],
     replicates: u64,
     found: Tornado,
     again: String,
@@ -35,7 +35,7 @@ struct Report<'a> {
 /// What is wrong with the scenario, a metric, the folder or the machine.
 pub fn of_scenario(args: &Args) -> Result<ExitCode, Failure> {
     let (scenario, numbers) = Scenario::load_with_parameters(&args.target, &scenario::with_seed(&args.sets, args.seed))?;
-    let assumptions: Vec<Said> = numbers.into_iter().filter(|said| args.all || !said.by_author).collect();
+    let assumptions: Vec<Parameter> = numbers.into_iter().filter(|said| args.all || !said.by_author).collect();
     if assumptions.is_empty() {
         let (place, found) = (args.target.display().to_string(), "none, its author set them all");
         let hint = "`--all` varies those that are set too";

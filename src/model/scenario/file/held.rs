@@ -13,12 +13,12 @@ use std::fmt;
 
 /// A number of at least 0: all its digits, and how many of them stand behind the point.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Held {
+pub struct TokenAmount {
     digits: BigUint,
     places: u32,
 }
 
-impl Held {
+impl TokenAmount {
     /// What is expected where one stands.
     pub const EXPECTED: &'static str = "a number of at least 0";
 
@@ -26,14 +26,15 @@ impl Held {
     const MOST_DIGITS: usize = 60;
 
     /// Reads plain digits, perhaps with a point among them.
-    pub fn parse(text: &str) -> Option<Held> {
+    pub fn parse(text: &str) -> Option<TokenAmount> {
         let text = text.replace('_', "");
         let (whole, fraction) = text.split_once('.').unwrap_or((&text, ""));
         let fraction = fraction.trim_end_matches('0');
         let digits = [whole, fraction].concat();
-        let sound = !whole.is_empty() && digits.len() <= Held::MOST_DIGITS && digits.bytes().all(|byte| byte.is_ascii_digit());
+        let sound =
+            !whole.is_empty() && digits.len() <= TokenAmount::MOST_DIGITS && digits.bytes().all(|byte| byte.is_ascii_digit());
         let digits = sound.then(|| digits.parse().ok()).flatten()?;
-        Some(Held { digits, places: u32::try_from(fraction.len()).ok()? })
+        Some(TokenAmount { digits, places: u32::try_from(fraction.len()).ok()? })
     }
 
     /// The number in units of which one has `places` digits behind the point, rounded down.
@@ -51,7 +52,7 @@ impl Held {
     }
 }
 
-impl fmt::Display for Held {
+impl fmt::Display for TokenAmount {
     fn fmt(&self, out: &mut fmt::Formatter) -> fmt::Result {
         let places = self.places as usize;
         let text = format!("{:0>width$}", self.digits.to_string(), width = places + 1);
@@ -60,36 +61,36 @@ impl fmt::Display for Held {
     }
 }
 
-fn read<E: Error>(text: &str) -> Result<Held, E> {
-    Held::parse(text).ok_or_else(|| E::custom(format!("expected {}, found {text}", Held::EXPECTED)))
+fn read<E: Error>(text: &str) -> Result<TokenAmount, E> {
+    TokenAmount::parse(text).ok_or_else(|| E::custom(format!("expected {}, found {text}", TokenAmount::EXPECTED)))
 }
 
-impl<'de> Deserialize<'de> for Held {
+impl<'de> Deserialize<'de> for TokenAmount {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         struct HeldVisitor;
         impl Visitor<'_> for HeldVisitor {
-            type Value = Held;
+            type Value = TokenAmount;
             fn expecting(&self, out: &mut fmt::Formatter) -> fmt::Result {
-                out.write_str(Held::EXPECTED)
+                out.write_str(TokenAmount::EXPECTED)
             }
-            fn visit_i64<E: Error>(self, number: i64) -> Result<Held, E> {
+            fn visit_i64<E: Error>(self, number: i64) -> Result<TokenAmount, E> {
                 read(&number.to_string())
             }
-            fn visit_u64<E: Error>(self, number: u64) -> Result<Held, E> {
+            fn visit_u64<E: Error>(self, number: u64) -> Result<TokenAmount, E> {
                 read(&number.to_string())
             }
             /// The file format ends at 64 bits.
-            fn visit_i128<E: Error>(self, number: i128) -> Result<Held, E> {
+            fn visit_i128<E: Error>(self, number: i128) -> Result<TokenAmount, E> {
                 let hint = format!("write so long a number as a text: `\"{number}\"`");
                 Err(E::custom(format!("expected a number of at most 18 digits, found {number}\n{hint}")))
             }
-            fn visit_f64<E: Error>(self, number: f64) -> Result<Held, E> {
+            fn visit_f64<E: Error>(self, number: f64) -> Result<TokenAmount, E> {
                 read(&number.to_string())
             }
-            fn visit_str<E: Error>(self, text: &str) -> Result<Held, E> {
+            fn visit_str<E: Error>(self, text: &str) -> Result<TokenAmount, E> {
                 match plainly(text) {
-                    Some(hint) if has_two_meanings(text) || Held::parse(text).is_none() => {
-                        Err(E::custom(format!("expected {}, found `{text}`\n{hint}", Held::EXPECTED)))
+                    Some(hint) if has_two_meanings(text) || TokenAmount::parse(text).is_none() => {
+                        Err(E::custom(format!("expected {}, found `{text}`\n{hint}", TokenAmount::EXPECTED)))
                     }
                     _ => read(text),
                 }
@@ -99,7 +100,7 @@ impl<'de> Deserialize<'de> for Held {
     }
 }
 
-impl Serialize for Held {
+impl Serialize for TokenAmount {
     /// As a number where the file format has it, else as a text.
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let text = self.to_string();
@@ -113,7 +114,7 @@ impl Serialize for Held {
     }
 }
 
-impl JsonSchema for Held {
+impl JsonSchema for TokenAmount {
     fn inline_schema() -> bool {
         true
     }
@@ -138,11 +139,11 @@ mod tests {
             ("1_000", "1000", "1000000000"),
             ("3500000000000000000000000000", "3500000000000000000000000000", "3500000000000000000000000000000000"),
         ] {
-            let held = Held::parse(text).expect("it is a number");
+            let held = TokenAmount::parse(text).expect("it is a number");
             assert_eq!((held.to_string().as_str(), held.in_parts(6).to_string().as_str()), (kept, millionths), "{text}");
         }
         for text in ["", "-1", "x", ".5", "1e5", &"9".repeat(61)] {
-            assert_eq!(Held::parse(text), None, "{text}");
+            assert_eq!(TokenAmount::parse(text), None, "{text}");
         }
     }
 }

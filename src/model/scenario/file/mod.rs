@@ -20,7 +20,7 @@ pub use protest::ProtestFile;
 pub use route::{DecisionFile, MECHANISMS, NextFile, StageFile};
 pub use work::{BodyFile, CellFile, DrawnFile, ProposalsFile, WorkFile};
 
-use super::organisation::{Captured, Feelings, Leverage, Vigilance};
+use super::organisation::{CaptureConditions, Feelings, Leverage, Vigilance};
 use folkmoot_base::rules::{Exit, Reputation};
 use folkmoot_base::units::{Point, Ratio};
 use schemars::{JsonSchema, Schema, SchemaGenerator};
@@ -81,19 +81,19 @@ pub struct ScenarioFile {
     pub names: BTreeMap<String, String>,
     /// Groups of parties, by name.
     #[serde(default)]
-    pub people: Named<GroupFile>,
+    pub people: ByName<GroupFile>,
     /// Bodies that decide, by name.
     #[serde(default)]
-    pub bodies: Named<BodyFile>,
+    pub bodies: ByName<BodyFile>,
     /// Teams that work, by name; each also forms a body and a group of that name.
     #[serde(default)]
-    pub cells: Named<CellFile>,
+    pub cells: ByName<CellFile>,
     /// Streams of proposals that bodies bring forward, by name.
     #[serde(default)]
-    pub proposals: Named<ProposalsFile>,
+    pub proposals: ByName<ProposalsFile>,
     /// Kinds of decision, by name, with their routes.
     #[serde(default)]
-    pub decisions: Named<DecisionFile>,
+    pub decisions: ByName<DecisionFile>,
     /// Issue space, and how the organisation moves in it.
     #[serde(default)]
     pub space: Space<Vec<Number>>,
@@ -126,11 +126,11 @@ pub struct ScenarioFile {
     pub adversary: Option<AdversaryFile>,
     /// When the organisation counts as captured.
     #[serde(default)]
-    pub captured: Captured,
+    pub captured: CaptureConditions,
     /// Split of power among groups and cells that is fair, shares that add up to 1; whoever is left out should have none.
     /// Absent: equal shares.
     #[serde(default)]
-    pub fair: Named<Ratio>,
+    pub fair: ByName<Ratio>,
 }
 
 /// Whether people are drawn anew in each replicate.
@@ -236,27 +236,27 @@ impl Value {
 
 /// Tables by name, in the order of their names.
 #[derive(Clone, Debug)]
-pub struct Named<T>(pub Vec<(String, T)>);
+pub struct ByName<T>(pub Vec<(String, T)>);
 
-impl<T> Default for Named<T> {
+impl<T> Default for ByName<T> {
     fn default() -> Self {
-        Named(Vec::new())
+        ByName(Vec::new())
     }
 }
 
-impl<'de, T: Deserialize<'de>> Deserialize<'de> for Named<T> {
+impl<'de, T: Deserialize<'de>> Deserialize<'de> for ByName<T> {
     fn deserialize<D: serde::Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        BTreeMap::deserialize(deserializer).map(|tables| Named(tables.into_iter().collect()))
+        BTreeMap::deserialize(deserializer).map(|tables| ByName(tables.into_iter().collect()))
     }
 }
 
-impl<T: Serialize> Serialize for Named<T> {
+impl<T: Serialize> Serialize for ByName<T> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         serializer.collect_map(self.0.iter().map(|(name, table)| (name, table)))
     }
 }
 
-impl<T: JsonSchema> JsonSchema for Named<T> {
+impl<T: JsonSchema> JsonSchema for ByName<T> {
     fn inline_schema() -> bool {
         true
     }

@@ -1,6 +1,6 @@
 //! Who there is: groups of like parties, and the members of cells.
 
-use super::held::Held;
+use super::held::TokenAmount;
 use super::law::{Attention, Law};
 use super::percent;
 use crate::scenario::archetype::Archetype;
@@ -208,7 +208,7 @@ pub struct MemberFile {
     /// Voting tokens, votes, or in the unit of the group's `decimals`; a text where it is too long for a number. Absent: the
     /// group's.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub tokens: Option<Held>,
+    pub tokens: Option<TokenAmount>,
     /// Where the row stands, if it comes from a table.
     #[serde(skip)]
     pub place: Option<Place>,

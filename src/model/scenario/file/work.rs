@@ -2,7 +2,7 @@
 
 use super::law::Law;
 use super::people::Traits;
-use super::{Named, percent, with_defaults};
+use super::{ByName, percent, with_defaults};
 use crate::scenario::{BodyKind, Budget, Distribution, Pays, archetype::Archetype};
 use folkmoot_base::rules::Federation;
 use folkmoot_base::rules::election::Election;
@@ -22,7 +22,7 @@ pub struct BodyFile {
     pub meets: Option<Meetings<Length>>,
     /// How its votes are shared out among the groups that sit in it. Absent: every seat counts by itself.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub federation: Option<Federation<Named<Ratio>>>,
+    pub federation: Option<Federation<ByName<Ratio>>>,
     /// A panel of its members that is drawn for every proposal. Absent: all of them sit.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub drawn: Option<DrawnFile>,

@@ -5,7 +5,7 @@ use super::names::ADVERSARY;
 use super::stage::Place;
 use crate::attack::Setting;
 use crate::scenario::file::{AdversaryFile, Length};
-use crate::scenario::{Adversary, Body, Captured, Distribution, Group, Pays, Source};
+use crate::scenario::{Adversary, Body, CaptureConditions, Distribution, Group, Pays, Source};
 use folkmoot_base::dice::Key;
 use folkmoot_base::rules::Draft;
 use folkmoot_base::units::{BodyId, CellId, GroupId, Money, SourceId, Weight};
@@ -59,7 +59,7 @@ impl Resolver<'_, '_> {
             self.error_with("adversary.plan", "an adversary without a plan does nothing", hint);
         }
         self.above_zero("adversary.discovery", adversary.discovery);
-        if self.complete && self.file.captured == Captured::default() {
+        if self.complete && self.file.captured == CaptureConditions::default() {
             let hint = "add `[captured]` with `by_harm = true`, `by_control = \"90 days\"` or `drained_above = \"10%\"`";
             self.warn("adversary", "there is an adversary, but nothing counts as capture", hint);
         }
@@ -75,7 +75,7 @@ impl Resolver<'_, '_> {
     /// Whether anybody can capture the organisation, and when that counts.
     pub(super) fn check_captured(&mut self) {
         let captured = &self.file.captured;
-        if self.complete && self.file.adversary.is_none() && *captured != Captured::default() {
+        if self.complete && self.file.adversary.is_none() && *captured != CaptureConditions::default() {
             let hint = "describe one under `[adversary]`, or take `[captured]` out";
             self.warn("captured", "nobody can capture anything: there is no adversary", hint);
         }

@@ -1,7 +1,7 @@
 //! Bodies and their meetings.
 
 use super::Resolver;
-use crate::scenario::file::{Length, Named};
+use crate::scenario::file::{ByName, Length};
 use crate::scenario::{Body, BodyKind, Meetings};
 use folkmoot_base::dice::Key;
 use folkmoot_base::rules::Federation;
@@ -38,7 +38,7 @@ impl Resolver<'_, '_> {
         Body { name: name.to_owned(), key: Key::of(name), kind, groups, meets, federation: None, drawn: None, elected: None }
     }
 
-    fn federation(&mut self, body: &str, federation: &Federation<Named<Ratio>>, groups: &[GroupId]) -> Federation {
+    fn federation(&mut self, body: &str, federation: &Federation<ByName<Ratio>>, groups: &[GroupId]) -> Federation {
         let shares = match federation {
             Federation::Equal => return Federation::Equal,
             Federation::Proportional => return Federation::Proportional,

@@ -12,7 +12,7 @@
 use super::Resolver;
 use super::people::filled;
 use crate::scenario::Distribution;
-use crate::scenario::file::held::Held;
+use crate::scenario::file::held::TokenAmount;
 use crate::scenario::file::{Law, MemberFile, ScenarioFile, Traits};
 use folkmoot_base::units::{Money, Weight, common_measure};
 use num_bigint::BigUint;
@@ -63,7 +63,7 @@ impl Grain {
     }
 
     /// What a row holds, as weight.
-    pub fn weight(&self, held: &Held, decimals: Option<u32>) -> Weight {
+    pub fn weight(&self, held: &TokenAmount, decimals: Option<u32>) -> Weight {
         weight(in_places(held, decimals, self.places) * &self.times / &self.common)
     }
 
@@ -177,7 +177,7 @@ fn most_drawn(file: &ScenarioFile, has_own: fn(&MemberFile) -> bool, law: fn(&Tr
 }
 
 /// A row's holding with so many places behind the point of a vote, rounded down.
-fn in_places(held: &Held, decimals: Option<u32>, places: u32) -> BigUint {
+fn in_places(held: &TokenAmount, decimals: Option<u32>, places: u32) -> BigUint {
     let decimals = decimals.map(|decimals| decimals.min(MOST_PLACES));
     match decimals.map(|decimals| places.checked_sub(decimals).ok_or_else(|| decimals - places)) {
         None => held.in_parts(PLACES) * ten_to(places - PLACES),

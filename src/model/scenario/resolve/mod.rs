@@ -39,13 +39,13 @@ use super::{Scenario, Space};
 use clockwork::Clockwork;
 use folkmoot_base::units::{Clock, MAX_AXES, Point, Ratio, Ticks};
 use grain::Grain;
-use names::Names;
+use names::Symbols;
 
 /// The walk through one file.
 struct Resolver<'a, 't> {
     document: &'a Document<'t>,
     file: &'a ScenarioFile,
-    names: Names,
+    names: Symbols,
     clockwork: Clockwork,
     grain: Grain,
     problems: Vec<Problem>,
@@ -62,7 +62,7 @@ pub fn resolve(
     results: &Tables,
 ) -> (Scenario, Vec<Problem>) {
     let clockwork = Clockwork::new(file.tick);
-    let names = Names::of(document);
+    let names = Symbols::of(document);
     let mut resolver = Resolver { document, file, names, clockwork, grain: Grain::default(), problems: Vec::new(), complete };
     resolver.check_columns(results);
     resolver.check_names();

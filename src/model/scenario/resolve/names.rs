@@ -9,7 +9,7 @@ use folkmoot_base::units::{BodyId, CellId, GroupId, KindId};
 use std::collections::BTreeSet;
 
 /// All names of a file, in the order of their ids.
-pub struct Names {
+pub struct Symbols {
     /// Groups: those of the file, then one per cell.
     pub groups: Vec<String>,
     /// Bodies: those of the file, then one per cell.
@@ -28,12 +28,12 @@ const RESERVED_BODIES: [&str; 3] = ["own_cell", "nobody", "other_members"];
 /// The stream of the adversary's own proposals.
 pub const ADVERSARY: &str = "adversary";
 
-impl Names {
+impl Symbols {
     /// The names that the document gives.
-    pub fn of(document: &Document) -> Names {
+    pub fn of(document: &Document) -> Symbols {
         let cells = document.names("cells");
         let with_cells = |section: &str| [document.names(section), cells.clone()].concat();
-        Names {
+        Symbols {
             groups: with_cells("people"),
             bodies: with_cells("bodies"),
             kinds: document.names("decisions"),
@@ -134,7 +134,7 @@ impl Resolver<'_, '_> {
         KindId::at(self.look_up(path, name, "kind of decision", |names| &names.kinds))
     }
 
-    fn look_up(&mut self, path: &str, name: &str, what: &str, table: fn(&Names) -> &Vec<String>) -> usize {
+    fn look_up(&mut self, path: &str, name: &str, what: &str, table: fn(&Symbols) -> &Vec<String>) -> usize {
         let names = table(&self.names);
         if let Some(found) = names.iter().position(|known| known == name) {
             return found;

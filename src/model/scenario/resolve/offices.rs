@@ -1,13 +1,13 @@
 //! Panels that are drawn, and seats that are elected.
 
 use super::Resolver;
-use super::routes::Seats;
+use super::routes::Roster;
 use crate::scenario::file::{BodyFile, DrawnFile, Length};
 use folkmoot_base::rules::election::{Election, Recall};
 
 impl Resolver<'_, '_> {
     /// A panel of more than there are to draw from has fewer seats than its author thinks.
-    pub(super) fn check_panels(&mut self, seats: &Seats) {
+    pub(super) fn check_panels(&mut self, seats: &Roster) {
         for body in seats.bodies {
             let there = body.members(seats.groups);
             if let Some(drawn) = body.drawn.filter(|drawn| self.complete && *drawn > there && there > 0) {

@@ -2,7 +2,7 @@
 //! for `2/3`.
 
 use super::Resolver;
-use super::routes::Seats;
+use super::routes::Roster;
 use crate::scenario::Group;
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::rules::{Enough, Mechanism, Weighting};
@@ -19,7 +19,7 @@ fn enough(share: Ratio, reach: Enough, seats: u64) -> u64 {
 
 impl Resolver<'_, '_> {
     /// Shares of those who are present at meetings, and of those who elect.
-    pub(super) fn check_rounded_of_bodies(&mut self, seats: &Seats) {
+    pub(super) fn check_rounded_of_bodies(&mut self, seats: &Roster) {
         for (idx, body) in seats.bodies.iter().enumerate() {
             let table = if idx < self.file.bodies.0.len() { "bodies" } else { "cells" };
             if let Some(quorum) = body.meets.as_ref().and_then(|meets| meets.quorum) {
@@ -35,7 +35,7 @@ impl Resolver<'_, '_> {
     }
 
     /// Shares of a stage in which every seat weighs the same.
-    pub(super) fn check_rounded_of_stage(&mut self, path: &str, mechanism: &Mechanism, decider: Decider, seats: &Seats) {
+    pub(super) fn check_rounded_of_stage(&mut self, path: &str, mechanism: &Mechanism, decider: Decider, seats: &Roster) {
         let federated = seats.deciding(decider).any(|body| body.federation.is_some());
         let Some(n_seats) = seats.of(decider).filter(|_| mechanism.weighting() == Weighting::PER_SEAT && !federated) else {
             return;

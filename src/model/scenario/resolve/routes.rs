@@ -11,12 +11,12 @@ use folkmoot_base::text;
 use folkmoot_base::units::StageId;
 
 /// Bodies and groups, for checks that count seats.
-pub(super) struct Seats<'a> {
+pub(super) struct Roster<'a> {
     pub bodies: &'a [Body],
     pub groups: &'a [Group],
 }
 
-impl<'a> Seats<'a> {
+impl<'a> Roster<'a> {
     /// The bodies that decide: all cells for `own_cell`.
     pub fn deciding(&self, decider: Decider) -> impl Iterator<Item = &'a Body> {
         let decides = move |(at, body): &(usize, &Body)| match decider {
@@ -56,7 +56,7 @@ impl Resolver<'_, '_> {
     /// Kinds of decision in file order.
     pub(super) fn kinds(&mut self, bodies: &[Body], groups: &[Group]) -> Vec<Kind> {
         let file = self.file;
-        let seats = Seats { bodies, groups };
+        let seats = Roster { bodies, groups };
         self.check_panels(&seats);
         self.check_rounded_of_bodies(&seats);
         let mut kinds = Vec::new();
@@ -72,7 +72,7 @@ impl Resolver<'_, '_> {
         kinds
     }
 
-    fn stage(&mut self, path: &str, stage: &StageFile, route: &[StageFile], seats: &Seats) -> Stage {
+    fn stage(&mut self, path: &str, stage: &StageFile, route: &[StageFile], seats: &Roster) -> Stage {
         let mut mechanism = self.mechanism(path, stage).unwrap_or_else(|| Mechanism::Executive(Executive::default()));
         let decider = self.decider(path, stage, &mechanism);
         let judge = self.judge(&format!("{path}.{}.judged_by", mechanism.key()), stage.judged_by());
@@ -157,7 +157,7 @@ impl Resolver<'_, '_> {
     }
 
     /// What can never come about with the seats and votes that there are.
-    fn check_electors(&mut self, path: &str, mechanism: &Mechanism, decider: Decider, seats: &Seats) {
+    fn check_electors(&mut self, path: &str, mechanism: &Mechanism, decider: Decider, seats: &Roster) {
         let path = format!("{path}.{}", mechanism.key());
         let electors = self.electors(mechanism, decider, seats);
         if electors.seats == Some(0) {
@@ -169,7 +169,7 @@ impl Resolver<'_, '_> {
     }
 
     /// One member decides alone: of a panel that is drawn, that is one of one.
-    fn check_alone(&mut self, path: &str, mechanism: &Mechanism, decider: Decider, seats: &Seats) {
+    fn check_alone(&mut self, path: &str, mechanism: &Mechanism, decider: Decider, seats: &Roster) {
         let Decider::Body(id) = decider else { return };
         let drawn = seats.bodies.get(id.idx()).and_then(|body| body.drawn);
         if mechanism.is_alone() && drawn.is_some_and(|seats| seats > 1) {

@@ -2,7 +2,7 @@
 
 use super::Resolver;
 use super::grain::Grain;
-use super::routes::Seats;
+use super::routes::Roster;
 use crate::scenario::{Distribution, Group};
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::rules::weight::{Basis, Measure};
@@ -11,7 +11,7 @@ use folkmoot_base::units::{GroupId, Weight};
 
 impl Resolver<'_, '_> {
     /// Tells the amounts of a stage in the unit in which it is weighed, and warns where nobody there has such weight.
-    pub(super) fn check_weight(&mut self, path: &str, mechanism: &mut Mechanism, decider: Decider, seats: &Seats) {
+    pub(super) fn check_weight(&mut self, path: &str, mechanism: &mut Mechanism, decider: Decider, seats: &Roster) {
         let path = format!("{path}.{}.{}", mechanism.key(), mechanism.names_body_in());
         let path = path.trim_end_matches('.').to_owned();
         let weighting = mechanism.weighting();
@@ -47,7 +47,7 @@ impl Resolver<'_, '_> {
     }
 
     /// Where nobody has what votes are weighed by, nothing passes, however many are in favour.
-    fn check_held(&mut self, path: &str, mechanism: &Mechanism, decider: Decider, seats: &Seats) {
+    fn check_held(&mut self, path: &str, mechanism: &Mechanism, decider: Decider, seats: &Roster) {
         let basis = mechanism.weighting().basis;
         for (measure, what, key) in [(Measure::Tokens, "tokens", "tokens"), (Measure::Contribution, "money", "pledge")] {
             let poor = |groups: &[&Group]| !groups.is_empty() && !groups.iter().any(|group| has(group, measure));
@@ -68,7 +68,7 @@ impl Resolver<'_, '_> {
     }
 
     /// Who is asked in a stage, and what they can do together.
-    pub(super) fn electors(&self, mechanism: &Mechanism, decider: Decider, seats: &Seats) -> Electors {
+    pub(super) fn electors(&self, mechanism: &Mechanism, decider: Decider, seats: &Roster) -> Electors {
         let weighting = mechanism.weighting();
         let measure = weighting.basis.measure().filter(|_| weighting.curve.is_linear());
         let votes = |group: &&Group| match measure? {

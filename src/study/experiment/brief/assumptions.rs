@@ -5,7 +5,7 @@
 
 use super::asking::{Asker, KNOWN, MANY, MUCH, QUESTIONS, SHARE, Topic};
 use crate::experiment::tornado::{Direction, moved_together};
-use folkmoot_model::scenario::{Body, Said, Scenario};
+use folkmoot_model::scenario::{Body, Parameter, Scenario};
 use std::collections::BTreeSet;
 
 /// What a question supposes at one step.
@@ -42,21 +42,22 @@ impl Premise {
 /// All questions that rule sets raise, each with the numbers of each of them; `numbers` holds those of each scenario.
 ///
 /// * `deciding`: by rule set, the group that has the last word on most.
-pub fn questions(scenarios: &[Scenario], numbers: &[Vec<Said>], deciding: &[Option<usize>]) -> Vec<Premise> {
+pub fn questions(scenarios: &[Scenario], numbers: &[Vec<Parameter>], deciding: &[Option<usize>]) -> Vec<Premise> {
     let mut all: Vec<Premise> = how_many_are_dishonest(scenarios).into_iter().collect();
     all.extend(how_well_they_understand(scenarios, numbers, deciding));
-    let mut left: Vec<Vec<&Said>> =
+    let mut left: Vec<Vec<&Parameter>> =
         numbers.iter().map(|of| of.iter().filter(|said| is_assumption(&said.path)).collect()).collect();
     for Topic { ask, when, paths, words, asker } in QUESTIONS {
-        let is_asked = |said: &&Said| paths.iter().any(|pattern| fits(pattern, &said.path));
-        let own: Vec<Vec<&Said>> = left.iter_mut().map(|left| left.extract_if(.., |said| is_asked(said)).collect()).collect();
+        let is_asked = |said: &&Parameter| paths.iter().any(|pattern| fits(pattern, &said.path));
+        let own: Vec<Vec<&Parameter>> =
+            left.iter_mut().map(|left| left.extract_if(.., |said| is_asked(said)).collect()).collect();
         let asked = question([*ask, *when].map(str::to_owned), scenarios, &own, *words);
         all.extend(asked.map(|question| Premise { asker: *asker, ..question }));
     }
     // What is left is asked by its name, all numbers that are called so together.
     let names: BTreeSet<String> = left.iter().flatten().map(|said| name(&said.path)).collect();
     for name in names {
-        let own: Vec<Vec<&Said>> =
+        let own: Vec<Vec<&Parameter>> =
             left.iter().map(|left| left.iter().copied().filter(|said| self::name(&said.path) == name).collect()).collect();
         let name = format!("\u{201c}{}\u{201d}", name.replace('_', " "));
         let words = [format!("How high is {name}?"), format!("{name} is {{}}")];
@@ -106,11 +107,11 @@ fn share<'t>(mut texts: impl Iterator<Item = &'t str>) -> Option<String> {
         .then(|| if is_all { "all".to_owned() } else { format!("{} %", folkmoot_model::story::words::number(percent)) })
 }
 
-fn question([ask, when]: [String; 2], scenarios: &[Scenario], numbers: &[Vec<&Said>], words: [&str; 2]) -> Option<Premise> {
+fn question([ask, when]: [String; 2], scenarios: &[Scenario], numbers: &[Vec<&Parameter>], words: [&str; 2]) -> Option<Premise> {
     let own: Vec<String> = numbers.iter().flatten().map(|said| said.with(said.number)).collect();
     let own = share(own.iter().map(String::as_str)).filter(|_| words == SHARE);
     let step = |(side, words): (Direction, &str)| {
-        let of = |(scenario, said): (&Scenario, &Vec<&Said>)| moved_together(scenario, said, side);
+        let of = |(scenario, said): (&Scenario, &Vec<&Parameter>)| moved_together(scenario, said, side);
         let moved: Vec<Option<(Vec<String>, Scenario)>> = scenarios.iter().zip(numbers).map(of).collect();
         let texts = || moved.iter().flatten().flat_map(|(texts, _)| texts).map(String::as_str);
         let words = match own.as_ref().and_then(|_| share(texts())) {
@@ -133,7 +134,7 @@ fn question([ask, when]: [String; 2], scenarios: &[Scenario], numbers: &[Vec<&Sa
 
 /// How well each group understands that has the last word on most under a rule set: everybody may be wrong as often without a difference
 /// between rule sets, and one group alone makes it.
-fn how_well_they_understand(scenarios: &[Scenario], numbers: &[Vec<Said>], deciding: &[Option<usize>]) -> Vec<Premise> {
+fn how_well_they_understand(scenarios: &[Scenario], numbers: &[Vec<Parameter>], deciding: &[Option<usize>]) -> Vec<Premise> {
     let of = |(scenario, group): (&Scenario, &Option<usize>)| {
         group.map(|group| (scenario.groups[group].name.clone(), scenario.people(group), among(scenario, group)))
     };
@@ -142,8 +143,8 @@ fn how_well_they_understand(scenarios: &[Scenario], numbers: &[Vec<Said>], decid
     groups.dedup();
     let asked = |(name, people, part): (String, String, String)| {
         let paths = [format!("people.{name}.context*"), format!("cells.{name}.people.context*")];
-        let is_theirs = |said: &&Said| paths.iter().any(|pattern| fits(pattern, &said.path));
-        let own: Vec<Vec<&Said>> = numbers.iter().map(|of| of.iter().filter(is_theirs).collect()).collect();
+        let is_theirs = |said: &&Parameter| paths.iter().any(|pattern| fits(pattern, &said.path));
+        let own: Vec<Vec<&Parameter>> = numbers.iter().map(|of| of.iter().filter(is_theirs).collect()).collect();
         let [does, s] = if people.ends_with('s') { ["do", ""] } else { ["does", "s"] };
         let words = [
             format!("How much of a request {does} the {people} understand?"),
@@ -269,7 +270,7 @@ mod tests {
             Scenario::load_with_parameters(std::path::Path::new(&format!("../../scenarios/{name}.toml")), &[])
                 .expect("it is shipped")
         };
-        let (scenarios, numbers): (Vec<Scenario>, Vec<Vec<Said>>) =
+        let (scenarios, numbers): (Vec<Scenario>, Vec<Vec<Parameter>>) =
             ["partnership", "board_approval"].map(read).into_iter().unzip();
         let groups = ["core", "strategic_partners"].map(|name| scenarios[0].groups.iter().position(|group| group.name == name));
         let asked = how_well_they_understand(&scenarios, &numbers, &groups);

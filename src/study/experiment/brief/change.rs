@@ -4,7 +4,7 @@ use super::trials::{Row, Trials};
 use super::{BriefRequest, CLOSELY, Switch, bounds};
 use crate::error::Error;
 use crate::experiment::tornado::{Direction, moved_together};
-use folkmoot_model::scenario::{Said, Scenario};
+use folkmoot_model::scenario::{Parameter, Scenario};
 use folkmoot_model::story::rules;
 use std::ops::Range;
 
@@ -78,7 +78,7 @@ pub fn find(
 fn steps<'a>(
     as_assumed: &'a Scenario,
     supposed: &'a Scenario,
-    numbers: &'a [Said],
+    numbers: &'a [Parameter],
 ) -> impl Iterator<Item = ([String; 2], [Scenario; 2])> + 'a {
     let of_rules = numbers.iter().filter(|said| {
         (said.path.starts_with("decisions.") || said.path.starts_with("bodies.")) && !said.path.ends_with(".meets.attendance")

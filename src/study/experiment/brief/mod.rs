@@ -28,7 +28,7 @@ pub use trials::{Means, Row, Trials};
 use crate::error::Error;
 use assumptions::{Premise, questions};
 use folkmoot_base::stats::Paired;
-use folkmoot_model::scenario::{Said, Scenario};
+use folkmoot_model::scenario::{Parameter, Scenario};
 use std::ops::Range;
 use std::sync::atomic::AtomicBool;
 
@@ -40,7 +40,7 @@ pub struct BriefRequest<'a> {
     /// The rule sets; all have the same seed.
     pub scenarios: &'a [Scenario],
     /// The numbers of each.
-    pub numbers: &'a [Vec<Said>],
+    pub numbers: &'a [Vec<Parameter>],
     /// Trials of each rule set.
     pub trials: u64,
     /// Trials with each assumption moved; 0 leaves them as they are.

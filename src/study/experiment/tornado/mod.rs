@@ -15,7 +15,7 @@ use crate::error::Error;
 use crate::runs::{Pool, Run, Worker, in_order};
 use folkmoot_base::stats::{self, Paired};
 use folkmoot_model::metrics::{Column, Columns};
-use folkmoot_model::scenario::{Said, Scenario};
+use folkmoot_model::scenario::{Parameter, Scenario};
 use reach::{Perturbation, reach};
 use std::sync::atomic::AtomicBool;
 
@@ -27,7 +27,7 @@ pub struct TornadoRequest<'a> {
     /// The scenario as it is.
     pub scenario: &'a Scenario,
     /// The numbers that are varied.
-    pub assumptions: &'a [Said],
+    pub assumptions: &'a [Parameter],
     /// Ids of the metrics, which the scenario has.
     pub metrics: &'a [String],
     /// Runs of each version.

@@ -1,6 +1,6 @@
 //! How far a number can be moved: to its half and its double, or as far towards them as the scenario allows.
 
-use folkmoot_model::scenario::{Said, Scenario};
+use folkmoot_model::scenario::{Parameter, Scenario};
 use rayon::iter::{IndexedParallelIterator, IntoParallelRefIterator, ParallelIterator};
 
 /// Which way.
@@ -43,8 +43,8 @@ pub struct Perturbation {
 }
 
 /// Both steps of each assumption, where there are any.
-pub fn reach(scenario: &Scenario, assumptions: &[Said]) -> Vec<Perturbation> {
-    let both = |(assumption, said): (usize, &Said)| {
+pub fn reach(scenario: &Scenario, assumptions: &[Parameter]) -> Vec<Perturbation> {
+    let both = |(assumption, said): (usize, &Parameter)| {
         let step = |side| {
             let (texts, scenario) = moved_together(scenario, &[said], side)?;
             Some(Perturbation { assumption, side, to: texts[0].trim_matches('"').to_owned(), scenario })
@@ -56,7 +56,7 @@ pub fn reach(scenario: &Scenario, assumptions: &[Said]) -> Vec<Perturbation> {
 
 /// Several numbers moved by the same factor, the farthest that the scenario allows and that changes it: what stands there then, and the
 /// scenario.
-pub fn moved_together(scenario: &Scenario, said: &[&Said], side: Direction) -> Option<(Vec<String>, Scenario)> {
+pub fn moved_together(scenario: &Scenario, said: &[&Parameter], side: Direction) -> Option<(Vec<String>, Scenario)> {
     let tries: Vec<[f64; 12]> = said.iter().map(|said| numbers(said, side)).collect();
     (0..12).find_map(|which| {
         let texts: Vec<String> = said.iter().zip(&tries).map(|(said, tries)| said.with(tries[which])).collect();
@@ -69,7 +69,7 @@ pub fn moved_together(scenario: &Scenario, said: &[&Said], side: Direction) -> O
 }
 
 /// Numbers to try, the farthest first: as they come, no more than all of a share, and whole. Those of 0 are 0.
-fn numbers(said: &Said, side: Direction) -> [f64; 12] {
+fn numbers(said: &Parameter, side: Direction) -> [f64; 12] {
     let number = said.number;
     let most = if said.unit == "%" { 100.0 } else { 1.0 };
     let mut tries = [number; 12];
@@ -90,8 +90,12 @@ mod tests {
     #[test]
     fn numbers_are_moved_as_far_as_the_scenario_allows() {
         let scenario = Scenario::parse("partnership", PRESETS[0].text).unwrap_or_else(|problems| panic!("{problems}"));
-        let said =
-            |path: &str, number: f64, unit: &str| Said { path: path.to_owned(), number, unit: unit.to_owned(), by_author: true };
+        let said = |path: &str, number: f64, unit: &str| Parameter {
+            path: path.to_owned(),
+            number,
+            unit: unit.to_owned(),
+            by_author: true,
+        };
         let assumptions = [
             said("people.core.context", 0.6, ""),
             said("people.core.count", 4.0, ""),

@@ -14,14 +14,14 @@ pub fn tells_parts(scenario: &Scenario) -> bool {
 
 /// Parties or groups, and the decisions that count for them.
 #[derive(Clone, Debug, Default)]
-pub struct Tally {
+pub struct Pivots {
     /// Decisions by row, as far as the last one that had a part in any.
     decisions: Vec<u32>,
     /// Parts in proposals that are not decided yet.
     undecided: Vec<(ProposalId, usize)>,
 }
 
-impl Tally {
+impl Pivots {
     /// The one of this row had its part at a stage of a proposal.
     pub fn note(&mut self, row: usize, proposal: ProposalId) {
         self.undecided.push((proposal, row));
@@ -57,8 +57,8 @@ mod tests {
 
     #[test]
     fn a_decision_counts_once_for_a_party_whatever_comes_between() {
-        let decisions = |tally: &Tally| [0, 1].map(|row| tally.of(row));
-        let mut tally = Tally::default();
+        let decisions = |tally: &Pivots| [0, 1].map(|row| tally.of(row));
+        let mut tally = Pivots::default();
         for (row, proposal) in [(0, 0), (0, 1), (1, 0), (0, 0)] {
             tally.note(row, ProposalId(proposal));
         }

@@ -5,7 +5,7 @@ use folkmoot_base::units::{KindId, Tick};
 
 /// One proposal through all its revisions.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Lineage {
+pub struct History {
     /// What was decided.
     pub kind: KindId,
     /// When it was submitted.
@@ -30,7 +30,7 @@ pub struct Lineage {
     pub intervened: bool,
 }
 
-impl Lineage {
+impl History {
     /// Money value: worth times size.
     pub fn value(&self) -> f64 {
         self.worth * self.size
