@@ -2,7 +2,7 @@
 //! the same dice, and what differs is a table of the folder.
 
 use super::Progress;
-use super::compare::{Changes, Checkpoint, Contest, Heat, contrasts, gather, places};
+use super::compare::{Changes, Checkpoint, Contest, Heat, contrasts, gather};
 use super::conduct::{RunRequest, Watch};
 use crate::error::{Error, refusal};
 use crate::folder::{Folder, Rows, WITHOUT};
@@ -40,26 +40,25 @@ pub(super) fn beside(
     watch: &mut Watch,
 ) -> Result<bool, Error> {
     let columns = Columns::of(request.scenario);
-    let metrics: Vec<String> = columns.all().filter(|column| column.is_plain()).map(|column| column.id.clone()).collect();
+    let plain = columns.all().enumerate().filter(|(_, column)| column.is_plain());
+    let (places, metrics): (Vec<usize>, Vec<String>) = plain.map(|(place, column)| (place, column.id.clone())).unzip();
     let scenarios = [other.clone(), request.scenario.clone()];
     let replicates = request.replicates.min(BESIDE);
     let contest = Contest { scenarios: &scenarios, metrics: &metrics, replicates, threads: request.how.threads };
-    let [there, here] = [other, request.scenario].map(|scenario| places(scenario, &metrics));
     let mut lived: Vec<Vec<Option<f64>>> = Vec::new();
     rows.each_row_of(&(0..columns.all().len()), |row, cells| {
         if (row as u64) < replicates {
-            lived.push(here.iter().map(|place| Some(cells[*place]).filter(|value| !value.is_nan())).collect());
+            lived.push(places.iter().map(|place| Some(cells[*place]).filter(|value| !value.is_nan())).collect());
         }
     })?;
     let (mut kept, before) = Checkpoint::open(folder.path(), &contest, true)?;
     before.iter().for_each(|_| (watch.tell)(Progress::Without));
-    let (stop, there, lived) = (watch.stop, &there, &lived);
+    let (stop, lived) = (watch.stop, &lived);
     let worker = || {
-        let mut worker = Worker::new(other, stop).without_series().with_limit(request.how.limit);
+        let mut worker = Worker::new(other, stop).without_series().with_metrics(&metrics).with_limit(request.how.limit);
         move |replicate| {
             let run = worker.run(replicate)?;
-            let values = there.iter().map(|place| run.metrics[*place]).collect();
-            let runs = vec![(run.status, values), (Status::Ok, lived[replicate as usize].clone())];
+            let runs = vec![(run.status, run.metrics), (Status::Ok, lived[replicate as usize].clone())];
             Some(Heat { replicate, runs, changes: vec![Changes::default()] })
         }
     };

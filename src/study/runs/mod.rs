@@ -7,12 +7,14 @@
 //! Nothing here changes a run or writes a file, and no value depends on threads or order.
 
 pub(crate) mod clock;
+mod ensemble;
 pub(crate) mod identity;
 mod machine;
 mod pool;
 mod replicate;
 
 pub use clock::Stopwatch;
+pub use ensemble::Ensemble;
 pub use identity::{Identity, run_id, seal, sha256};
 pub use pool::{Order, Pool, in_order, in_order_within};
 pub use replicate::{Dates, Run, Status, Worker, said};

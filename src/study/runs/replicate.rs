@@ -53,7 +53,7 @@ pub struct Run {
     pub replicate: u64,
     /// How it ended.
     pub status: Status,
-    /// One value per metric, in the order of [`Columns::all`].
+    /// One value per metric, in the order of [`Columns::all`] or of [`Worker::with_metrics`].
     pub metrics: Vec<Option<f64>>,
     /// One value per reporting date and series metric, date by date.
     pub series: Vec<Option<f64>>,
@@ -102,6 +102,8 @@ pub struct Worker<'s> {
     stop: &'s AtomicBool,
     /// Numbers of the columns that have a value at reporting dates; `None` for one that others have.
     dated: Vec<Option<usize>>,
+    /// The same for the metrics that are kept, where not all are.
+    selection: Option<Vec<Option<usize>>>,
     limit: Option<Duration>,
     scratch: Option<Scratch<'s>>,
 }
@@ -145,7 +147,7 @@ impl<'s> Worker<'s> {
     pub fn new(scenario: &'s Scenario, stop: &'s AtomicBool) -> Worker<'s> {
         let columns = Columns::of(scenario);
         let dated = columns.all().enumerate().filter(|(_, column)| column.has_series()).map(|(number, _)| Some(number)).collect();
-        Worker { scenario, columns, stop, dated, limit: None, scratch: None }
+        Worker { scenario, columns, stop, dated, selection: None, limit: None, scratch: None }
     }
 
     /// The same without values at reporting dates.
@@ -158,6 +160,13 @@ impl<'s> Worker<'s> {
     #[must_use]
     pub fn with_series(self, dated: Vec<Option<usize>>) -> Worker<'s> {
         Worker { dated, ..self }
+    }
+
+    /// The same keeping only the metrics of these ids, in this order; one that this scenario lacks has no value.
+    #[must_use]
+    pub fn with_metrics(self, ids: &[String]) -> Worker<'s> {
+        let numbers = ids.iter().map(|id| self.columns.all().position(|column| column.id == *id)).collect();
+        Worker { selection: Some(numbers), ..self }
     }
 
     /// The same with at most so much time for each run. The clock is read after every tick: one that has begun is not cut short.
@@ -181,7 +190,11 @@ impl<'s> Worker<'s> {
             series: vec![None; self.dated.len() * Dates::of(self.scenario).len()],
             note: String::new(),
         };
-        guarded(&blank, |run| self.simulate(run, watch))
+        let mut run = guarded(&blank, |run| self.simulate(run, watch))?;
+        if let Some(numbers) = &self.selection {
+            run.metrics = numbers.iter().map(|number| run.metrics[(*number)?]).collect();
+        }
+        Some(run)
     }
 
     /// Fills `run` and says how it ended, with what to tell of one that failed; `None` if it was given up. The buffers are kept only

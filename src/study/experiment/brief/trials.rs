@@ -1,10 +1,9 @@
 //! Many trials of several rule sets under the same dice, of which only what the page compares is kept.
 
 use crate::error::Error;
-use crate::runs::{Pool, Run, Status, Worker};
+use crate::runs::{Ensemble, Run, Status};
 use folkmoot_base::stats::{Paired, mean, paired, quantile};
 use folkmoot_base::text::snake_case;
-use folkmoot_model::metrics::Columns;
 use folkmoot_model::scenario::Scenario;
 use std::ops::Range;
 use std::sync::atomic::AtomicBool;
@@ -77,8 +76,8 @@ pub struct Trials {
     of: Vec<Vec<Trial>>,
 }
 
-/// Trials that are run as one job.
-const TOGETHER: u64 = 25;
+/// The metric of the money that was paid in.
+const PAID_IN: &str = "money_paid_in";
 
 impl Trials {
     /// Runs these of each; `None` if it was stopped.
@@ -86,16 +85,13 @@ impl Trials {
     /// # Errors
     /// When the machine has no room for the runs.
     pub fn run(scenarios: &[Scenario], trials: Range<u64>, threads: usize, stop: &AtomicBool) -> Result<Option<Trials>, Error> {
-        let lots = (trials.end - trials.start).div_ceil(TOGETHER);
-        let jobs = lots * scenarios.len() as u64;
-        let bytes = scenarios.iter().map(|scenario| scenario.demand.bytes()).fold(0.0, f64::max);
-        let lot = |job: u64| {
-            let from = trials.start + job % lots * TOGETHER;
-            live(&scenarios[(job / lots) as usize], from..trials.end.min(from + TOGETHER), stop)
-        };
-        let Some(lived) = Pool::start(threads, jobs, bytes, stop)?.answers(jobs, || lot) else { return Ok(None) };
-        let (mut lived, each) = (lived.into_iter().flatten(), trials.clone().count());
-        Ok(Some(Trials { of: scenarios.iter().map(|_| lived.by_ref().take(each).collect()).collect() }))
+        let common = Row::ALL.map(Row::metric).into_iter().chain([PAID_IN]).map(str::to_owned);
+        let mut metrics: Vec<String> = common.chain(scenarios.iter().flat_map(decisive_shares)).collect();
+        metrics.sort();
+        metrics.dedup();
+        let ensemble = Ensemble { scenarios: scenarios.iter().collect(), replicates: trials, metrics: &metrics, threads };
+        let of = |runs: Vec<Run>| runs.iter().map(|run| trial(&scenarios[run.point], &metrics, run)).collect();
+        Ok(ensemble.rows(stop, || ())?.map(|rows| Trials { of: rows.into_iter().map(of).collect() }))
     }
 
     /// Adds those that come after these.
@@ -164,26 +160,20 @@ fn typical(row: Row, mut values: Vec<f64>) -> Option<f64> {
     quantile(&values, 0.5)
 }
 
-fn live(scenario: &Scenario, replicates: Range<u64>, stop: &AtomicBool) -> Option<Vec<Trial>> {
-    let columns = Columns::of(scenario);
-    let place = |id: &str| columns.all().position(|column| column.id == id);
-    let (rows, paid_in) = (Row::ALL.map(|row| place(row.metric())), place("money_paid_in"));
-    let turned: Vec<_> =
-        scenario.groups.iter().map(|group| place(&format!("decisive_share_{}", snake_case(&group.name)))).collect();
-    let horizon = scenario.clock.days(scenario.horizon);
-    let mut worker = Worker::new(scenario, stop).without_series();
-    let trial = |replicate: u64| {
-        let Run { status, metrics, .. } = worker.run(replicate)?;
-        let value = |place: Option<usize>| place.filter(|_| status == Status::Ok).and_then(|place| metrics[place]);
-        let mut rows = rows.map(value);
-        for row in [Row::Wait, Row::Long].map(|row| row as usize) {
-            rows[row] = rows[row].or((status == Status::Ok).then_some(horizon));
-        }
-        rows[Row::Failed as usize] = rows[Row::Failed as usize].map(|survived| 1.0 - survived);
-        let turned = turned.iter().map(|place| value(*place)).collect();
-        Some(Trial { rows, paid_in: value(paid_in).unwrap_or(0.0), turned })
-    };
-    replicates.map(trial).collect()
+/// By group, the id of the metric that says what it turned.
+fn decisive_shares(scenario: &Scenario) -> impl Iterator<Item = String> {
+    scenario.groups.iter().map(|group| format!("decisive_share_{}", snake_case(&group.name)))
+}
+
+/// What is kept of a run with these metrics.
+fn trial(scenario: &Scenario, metrics: &[String], run: &Run) -> Trial {
+    let value = |id: &str| run.metrics[metrics.iter().position(|metric| metric == id)?];
+    let mut rows = Row::ALL.map(|row| value(row.metric()));
+    for row in [Row::Wait, Row::Long].map(|row| row as usize) {
+        rows[row] = rows[row].or((run.status == Status::Ok).then_some(scenario.clock.days(scenario.horizon)));
+    }
+    rows[Row::Failed as usize] = rows[Row::Failed as usize].map(|survived| 1.0 - survived);
+    Trial { rows, paid_in: value(PAID_IN).unwrap_or(0.0), turned: decisive_shares(scenario).map(|id| value(&id)).collect() }
 }
 
 #[cfg(test)]
@@ -195,7 +185,7 @@ mod tests {
         let text = include_str!("../../../../scenarios/partnership.toml").replace("lead_funder", "Lead-Funder");
         let scenario = Scenario::parse("names", &text).expect("a shipped scenario with another name in it");
         let group = scenario.groups.iter().position(|group| group.name == "Lead-Funder").expect("it is there");
-        let trials = live(&scenario, 0..1, &AtomicBool::new(false)).expect("nobody stops it");
-        assert!(trials[0].turned[group].is_some());
+        let trials = Trials::run(&[scenario], 0..1, 1, &AtomicBool::new(false)).expect("there is room");
+        assert!(trials.expect("nobody stops it").turned(0, group).is_some());
     }
 }

@@ -106,11 +106,10 @@ pub fn compare(
     keep: &mut dyn FnMut(&Heat) -> Result<(), Error>,
 ) -> Result<Option<Comparison>, Error> {
     let scenarios = contest.scenarios;
-    let columns: Vec<Vec<usize>> = scenarios.iter().map(|scenario| places(scenario, contest.metrics)).collect();
     let worker = || {
-        let mut workers: Vec<Worker> = scenarios.iter().map(|scenario| Worker::new(scenario, stop)).collect();
-        let columns = &columns;
-        move |replicate| round(scenarios, columns, &mut workers, replicate)
+        let mut workers: Vec<Worker> =
+            scenarios.iter().map(|scenario| Worker::new(scenario, stop).with_metrics(contest.metrics)).collect();
+        move |replicate| round(scenarios, &mut workers, replicate)
     };
     let bytes = scenarios.iter().map(|scenario| scenario.demand.bytes()).sum();
     let pool = Pool::start(contest.threads, contest.replicates, bytes, stop)?;
@@ -157,7 +156,7 @@ pub(super) fn gather<W: FnMut(u64) -> Option<Heat>>(
 }
 
 /// Runs a replicate of every rule set; `None` if one was given up.
-fn round(scenarios: &[Scenario], columns: &[Vec<usize>], workers: &mut [Worker], replicate: u64) -> Option<Heat> {
+fn round(scenarios: &[Scenario], workers: &mut [Worker], replicate: u64) -> Option<Heat> {
     let one = |worker: &mut Worker| {
         let mut fates = Fates::default();
         let run = worker.run_watched(replicate, &mut |world, events| fates.see(world, events))?;
@@ -172,21 +171,12 @@ fn round(scenarios: &[Scenario], columns: &[Vec<usize>], workers: &mut [Worker],
         changes
     });
     let changes = changes.collect();
-    let values = |(columns, (run, _)): (&Vec<usize>, &(Run, Vec<Fate>))| {
-        (run.status, columns.iter().map(|place| run.metrics[*place]).collect())
-    };
-    let runs = columns.iter().zip(&runs).map(values).collect();
+    let runs = runs.into_iter().map(|(run, _)| (run.status, run.metrics)).collect();
     Some(Heat { replicate, runs, changes })
 }
 
 fn every_two(n: usize) -> impl Iterator<Item = [usize; 2]> {
     (0..n).flat_map(move |a| (a + 1..n).map(move |b| [a, b]))
-}
-
-/// Where a scenario's columns of these ids are.
-pub(super) fn places(scenario: &Scenario, ids: &[String]) -> Vec<usize> {
-    let columns = Columns::of(scenario);
-    ids.iter().filter_map(|id| columns.all().position(|column| column.id == *id)).collect()
 }
 
 type RunMetrics = Vec<Option<f64>>;

@@ -12,7 +12,7 @@ mod reach;
 pub use reach::{Direction, moved_together};
 
 use crate::error::Error;
-use crate::runs::{Pool, Run, Worker, in_order};
+use crate::runs::{Ensemble, Run, Status};
 use folkmoot_base::stats::{self, Paired};
 use folkmoot_model::metrics::{Column, Columns};
 use folkmoot_model::scenario::{Parameter, Scenario};
@@ -93,31 +93,17 @@ impl Swing {
     }
 }
 
-/// Values of the metrics, by metric and replicate.
-type ByMetric = Vec<Vec<Option<f64>>>;
-
 /// Runs them all. Stopped early, it gives `None`. `seen` is told of each version that is done, and of how many there are.
 ///
 /// # Errors
 /// When the machine has no room for the runs.
 pub fn tornado(request: &TornadoRequest, stop: &AtomicBool, seen: &mut dyn FnMut(usize)) -> Result<Option<Tornado>, Error> {
     let steps = reach(request.scenario, request.assumptions);
-    let scenarios: Vec<&Scenario> = std::iter::once(request.scenario).chain(steps.iter().map(|step| &step.scenario)).collect();
-    let bytes = scenarios.iter().map(|scenario| scenario.demand.bytes()).fold(0.0, f64::max);
-    let pool = Pool::start(request.threads, scenarios.len() as u64, bytes, stop)?;
-    let mut values: Vec<ByMetric> = Vec::new();
-    let mut failed = 0;
-    let worker = || |job: u64| live(scenarios[job as usize], request, stop);
-    let taken = in_order(0..scenarios.len() as u64, &pool, worker, |(of, broken): (ByMetric, u64)| {
-        values.push(of);
-        failed += broken;
-        seen(scenarios.len());
-        Ok::<(), Error>(())
-    })?;
-    if taken < scenarios.len() as u64 {
-        return Ok(None);
-    }
-    let (base, versions) = values.split_first().expect("the scenario as it is comes first");
+    let scenarios = std::iter::once(request.scenario).chain(steps.iter().map(|step| &step.scenario)).collect();
+    let ensemble = Ensemble { scenarios, replicates: 0..request.replicates, metrics: request.metrics, threads: request.threads };
+    let Some(rows) = ensemble.rows(stop, || seen(ensemble.scenarios.len()))? else { return Ok(None) };
+    let failed = rows.iter().flatten().filter(|run| run.status != Status::Ok).count() as u64;
+    let (base, versions) = rows.split_first().expect("the scenario as it is comes first");
     let columns = Columns::of(request.scenario);
     let of = |(place, id): (usize, &String)| {
         let metric = columns.all().find(|column| column.id == *id).expect("the scenario has the metric").clone();
@@ -131,25 +117,9 @@ pub fn tornado(request: &TornadoRequest, stop: &AtomicBool, seen: &mut dyn FnMut
     Ok(Some(Tornado { outcomes, versions: steps.len(), fixed, idle, failed }))
 }
 
-/// Every replicate of one version; `None` if it was stopped.
-fn live(scenario: &Scenario, request: &TornadoRequest, stop: &AtomicBool) -> Option<(ByMetric, u64)> {
-    let columns = Columns::of(scenario);
-    let places: Vec<Option<usize>> = request.metrics.iter().map(|id| columns.all().position(|column| column.id == *id)).collect();
-    let mut worker = Worker::new(scenario, stop).without_series();
-    let (mut values, mut failed) = (vec![Vec::new(); places.len()], 0);
-    for replicate in 0..request.replicates {
-        let Run { status, metrics, .. } = worker.run(replicate)?;
-        failed += u64::from(status != crate::runs::Status::Ok);
-        for (values, place) in values.iter_mut().zip(&places) {
-            values.push(place.and_then(|place| metrics[place]));
-        }
-    }
-    Some((values, failed))
-}
-
-fn outcome(metric: Column, place: usize, base: &ByMetric, steps: &[Perturbation], versions: &[ByMetric]) -> Outcome {
-    let paired = |version: &ByMetric| {
-        let both = base[place].iter().zip(&version[place]).filter_map(|(a, b)| Some(((*a)?, (*b)?)));
+fn outcome(metric: Column, place: usize, base: &[Run], steps: &[Perturbation], versions: &[Vec<Run>]) -> Outcome {
+    let paired = |version: &Vec<Run>| {
+        let both = base.iter().zip(version).filter_map(|(a, b)| a.metrics[place].zip(b.metrics[place]));
         let (one, other): (Vec<f64>, Vec<f64>) = both.unzip();
         stats::paired(&one, &other, LEVEL)
     };
@@ -169,6 +139,6 @@ fn outcome(metric: Column, place: usize, base: &ByMetric, steps: &[Perturbation]
     let moves = |end: &SwingEnd| end.paired.difference.abs() > 0.0 || end.paired.variance_ratio.is_some();
     bars.retain(|bar| bar.ends.iter().any(moves));
     bars.sort_by(|a, b| b.size().total_cmp(&a.size()));
-    let there: Vec<f64> = base[place].iter().flatten().copied().collect();
+    let there: Vec<f64> = base.iter().filter_map(|run| run.metrics[place]).collect();
     Outcome { metric, base: stats::mean(&there), bars }
 }
