@@ -10,7 +10,7 @@ use super::line::Line;
 use super::scenario::{self, Edit};
 use super::variant::{self, Files, Variant};
 use super::{EXIT_CODES, Failure, brief, progress, talk};
-use crate::experiment::compare::{self as experiment, Checkpoint, Contest};
+use crate::experiment::compare::{self as experiment, Contest};
 use crate::metrics::Columns;
 use crate::scenario::MOST_RUNS;
 use std::path::PathBuf;
@@ -113,7 +113,7 @@ pub fn compare(args: &Args) -> Result<ExitCode, Failure> {
     let metrics = metrics(args, &variants)?;
     let replicates = args.replicates.unwrap_or(u64::from(scenarios[0].replicates));
     let contest = Contest { scenarios: &scenarios, metrics: &metrics, replicates, threads: conducting::threads(args.threads) };
-    let opened = args.out.as_ref().map(|folder| Checkpoint::open(folder, &contest, args.resume)).transpose()?;
+    let opened = args.out.as_ref().map(|folder| contest.checkpoint(folder, args.resume)).transpose()?;
     let (mut kept, before) = opened.map_or((None, Vec::new()), |(kept, before)| (Some(kept), before));
     conducting::begin();
     let mut n = before.len() as u64;

@@ -2,7 +2,7 @@
 //! the same dice, and what differs is a table of the folder.
 
 use super::Progress;
-use super::compare::{Changes, Checkpoint, Contest, Heat, contrasts, gather};
+use super::compare::{Changes, Contest, Heat, contrasts, gather};
 use super::conduct::{RunRequest, Watch};
 use crate::error::{Error, refusal};
 use crate::folder::{Folder, Rows, WITHOUT};
@@ -51,7 +51,7 @@ pub(super) fn beside(
             lived.push(places.iter().map(|place| Some(cells[*place]).filter(|value| !value.is_nan())).collect());
         }
     })?;
-    let (mut kept, before) = Checkpoint::open(folder.path(), &contest, true)?;
+    let (mut kept, before) = contest.checkpoint(folder.path(), true)?;
     before.iter().for_each(|_| (watch.tell)(Progress::Without));
     let (stop, lived) = (watch.stop, &lived);
     let worker = || {

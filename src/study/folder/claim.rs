@@ -256,16 +256,23 @@ fn lock(folder: &Path, mut patience: u32) -> Result<File, Error> {
                 std::thread::sleep(PAUSE);
                 continue;
             }
-            Err(TryLockError::WouldBlock) => {
-                let hint = "wait for it to end, or `--out DIR` writes elsewhere";
-                return Err(refusal(folder, "another process that writes into it", "a folder for this process alone", hint));
-            }
-            Err(TryLockError::Error(source)) => return Err(Error::io("lock", folder)(source)),
+            Err(error) => return Err(no_lock(error, folder, folder)),
         }
         // The holder before may have removed the file between our opening and our locking it: then it is nobody's.
         if is_still_at(&file, &path) {
             return Ok(file);
         }
+    }
+}
+
+/// Why `path`, which is the folder or lies in it, could not be locked.
+pub(super) fn no_lock(error: TryLockError, folder: &Path, path: &Path) -> Error {
+    let hint = "wait for it to end, or `--out DIR` writes elsewhere";
+    match error {
+        TryLockError::WouldBlock => {
+            refusal(folder, "another process that writes into it", "a folder for this process alone", hint)
+        }
+        TryLockError::Error(source) => Error::io("lock", path)(source),
     }
 }
 

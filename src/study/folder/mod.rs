@@ -15,6 +15,7 @@
 
 mod atomic;
 mod blocks;
+mod checkpoint;
 mod claim;
 pub(crate) mod columns;
 mod delivery;
@@ -37,8 +38,8 @@ pub(crate) mod summary;
 pub(crate) mod table;
 mod tail;
 
-pub(crate) use atomic::open as open_file;
 pub use atomic::{refuse_old, write_new};
+pub use checkpoint::{Checkpoint, Subject};
 pub use claim::{Claim, Folder, Mode, SHARDS, refuse_more};
 pub use columns::{
     COLUMNS, OF_BOXES, OF_PEELING, column_names, columns, columns_of_sweep, direction, direction_of, range, unit, unit_of, when,

@@ -1,68 +1,28 @@
-//! Runs of a comparison under way, kept in a file so that an interruption loses none: one line of JSON for each replicate, after
-//! one that says what is compared.
+//! What a comparison under way keeps in its [`Checkpoint`]: one round for each replicate.
 
 use super::{Contest, Heat};
-use crate::error::{Error, refusal};
-use crate::folder::{CHECKPOINT, open_file};
-use crate::runs::{Identity, MODEL_VERSION, Status, seal, sha256};
-use std::fs::{File, TryLockError};
-use std::io::{BufRead, BufReader, Seek, SeekFrom, Write};
-use std::path::{Path, PathBuf};
+use crate::error::Error;
+use crate::folder::{CHECKPOINT, Checkpoint, Subject};
+use crate::runs::{Identity, MODEL_VERSION, Status, sha256};
+use std::path::Path;
 
-/// The file of a comparison under way, which nobody else may write.
-pub struct Checkpoint {
-    path: PathBuf,
-    file: File,
-}
-
-impl Checkpoint {
-    /// Opens the file in a folder, which is made, and gives the rounds that it holds: those of this comparison, from the first on.
-    /// Without `resume` there are none.
+impl Contest<'_> {
+    /// Opens its checkpoint in a folder, and gives the rounds that are there, from the first on.
     ///
     /// # Errors
-    /// When another process writes into it, it holds another comparison, or the disk refuses.
-    pub fn open(folder: &Path, contest: &Contest, resume: bool) -> Result<(Checkpoint, Vec<Heat>), Error> {
-        std::fs::create_dir_all(folder).map_err(Error::io("make the folder", folder))?;
-        let path = folder.join(CHECKPOINT);
-        let mut file = open_file(&path)?;
-        match file.try_lock() {
-            Ok(()) => {}
-            Err(TryLockError::WouldBlock) => {
-                let hint = "wait for it to end, or `--out DIR` writes elsewhere";
-                return Err(refusal(folder, "another process that writes into it", "a folder for this process alone", hint));
-            }
-            Err(TryLockError::Error(source)) => return Err(Error::io("lock", &path)(source)),
+    /// As [`Checkpoint::open`].
+    pub fn checkpoint(&self, folder: &Path, resume: bool) -> Result<(Checkpoint<Heat>, Vec<Heat>), Error> {
+        let n = self.scenarios.len();
+        let fits = |replicate: u64, round: &Heat| {
+            let has_all = round.runs.iter().all(|(_, values)| values.len() == self.metrics.len());
+            has_all && round.replicate == replicate && round.runs.len() == n && round.changes.len() == n * (n - 1) / 2
+        };
+        let subject = Subject { file: CHECKPOINT, noun: "comparison", head: head(self) };
+        let (checkpoint, mut rounds) = Checkpoint::open(folder, &subject, resume, fits)?;
+        for round in &mut rounds {
+            round.changes.iter_mut().for_each(|changes| changes.set_run(round.replicate));
         }
-        let head = head(contest);
-        let (rounds, whole) = if resume { read(&file, &path, &head, contest)? } else { (Vec::new(), 0) };
-        let cut = file.set_len(whole).and_then(|()| file.seek(SeekFrom::Start(whole)));
-        cut.map_err(Error::io("shorten", &path))?;
-        let mut kept = Checkpoint { path, file };
-        if whole == 0 {
-            kept.write(&head)?;
-        }
-        Ok((kept, rounds))
-    }
-
-    /// Adds a round.
-    ///
-    /// # Errors
-    /// When the disk refuses.
-    pub fn keep(&mut self, round: &Heat) -> Result<(), Error> {
-        let line = serde_json::to_string(round).expect("numbers and words are JSON");
-        self.write(&format!("{} {line}", seal(&line)))
-    }
-
-    /// Removes the file, once everything that was made of it is there.
-    ///
-    /// # Errors
-    /// When the disk refuses.
-    pub fn remove(self) -> Result<(), Error> {
-        std::fs::remove_file(&self.path).map_err(Error::io("remove", &self.path))
-    }
-
-    fn write(&mut self, line: &str) -> Result<(), Error> {
-        self.file.write_all(format!("{line}\n").as_bytes()).map_err(Error::io("write", &self.path))
+        Ok((checkpoint, rounds))
     }
 }
 
@@ -71,36 +31,6 @@ fn head(contest: &Contest) -> String {
     let points = contest.scenarios.iter().map(|scenario| Identity::of(&scenario.resolved).scenario);
     let parts: Vec<String> = points.chain(contest.metrics.iter().cloned()).chain([MODEL_VERSION.to_owned()]).collect();
     format!("{{\"compares\":\"{}\"}}", sha256(parts.join("\n").as_bytes()))
-}
-
-/// The rounds of a file and the length of it that is whole.
-fn read(file: &File, path: &Path, head: &str, contest: &Contest) -> Result<(Vec<Heat>, u64), Error> {
-    let mut reader = BufReader::new(file);
-    let mut line = String::new();
-    let (mut rounds, mut whole) = (Vec::new(), 0);
-    while reader.read_line(&mut line).map_err(Error::io("read", path))? > 0 && line.ends_with('\n') {
-        if whole == 0 && line.trim_end() != head {
-            let hint = "`--force` replaces them, `--out DIR` writes elsewhere";
-            return Err(refusal(path, "runs of another comparison", "runs of this one", hint));
-        }
-        if whole > 0 {
-            let Some(round) = round(line.trim_end(), rounds.len() as u64, contest) else { break };
-            rounds.push(round);
-        }
-        whole += line.len() as u64;
-        line.clear();
-    }
-    Ok((rounds, whole))
-}
-
-/// The round of a line; `None` if it is torn, or says something that this round of the comparison does not.
-fn round(line: &str, replicate: u64, contest: &Contest) -> Option<Heat> {
-    let (_, text) = line.split_once(' ').filter(|(found, text)| *found == seal(text))?;
-    let mut round: Heat = serde_json::from_str(text).ok()?;
-    round.changes.iter_mut().for_each(|changes| changes.set_run(replicate));
-    let (n, has_all) = (contest.scenarios.len(), |values: &Vec<_>| values.len() == contest.metrics.len());
-    let fits = round.replicate == replicate && round.runs.len() == n && round.changes.len() == n * (n - 1) / 2;
-    (fits && round.runs.iter().all(|(_, values)| has_all(values))).then_some(round)
 }
 
 /// How runs ended and their values, as bits: a reader of JSON may round numbers.

@@ -14,7 +14,6 @@ mod contrasts;
 mod fate;
 
 pub use change::{Change, Changes, Example};
-pub use checkpoint::Checkpoint;
 pub use contrasts::{contrasts, differences};
 pub use fate::{Fate, Fates, Passage};
 

@@ -1,0 +1,92 @@
+//! Steps of a study under way, kept in a file so that an interruption loses none: a line that says what is studied, then one sealed
+//! line of JSON for each step. A reader of JSON may round numbers: floats that must come back as they were are kept as their bits.
+
+use super::{atomic, claim};
+use crate::error::{Error, refusal};
+use crate::runs::seal;
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+use std::fs::File;
+use std::io::{BufRead, BufReader, Seek, SeekFrom, Write};
+use std::marker::PhantomData;
+use std::path::{Path, PathBuf};
+
+/// What is studied, so that no other study goes on with its steps.
+pub struct Subject {
+    /// Name of the file.
+    pub file: &'static str,
+    /// What people call such a study: "comparison".
+    pub noun: &'static str,
+    /// One line that differs whenever the steps would.
+    pub head: String,
+}
+
+/// The file of a study under way, which nobody else may write.
+pub struct Checkpoint<T> {
+    path: PathBuf,
+    file: File,
+    steps: PhantomData<T>,
+}
+
+impl<T: Serialize + DeserializeOwned> Checkpoint<T> {
+    /// Opens the file in a folder, which is made, and gives the steps that it holds; without `resume` there are none. It is cut before
+    /// the first that is torn, or of which `fits` denies that it is the step of this number, from 0.
+    ///
+    /// # Errors
+    /// When another process writes into it, it holds another study, or the disk refuses.
+    pub fn open(folder: &Path, subject: &Subject, resume: bool, fits: impl Fn(u64, &T) -> bool) -> Result<(Self, Vec<T>), Error> {
+        std::fs::create_dir_all(folder).map_err(Error::io("make the folder", folder))?;
+        let path = folder.join(subject.file);
+        let file = atomic::open(&path)?;
+        file.try_lock().map_err(|error| claim::no_lock(error, folder, &path))?;
+        let mut kept = Checkpoint { path, file, steps: PhantomData };
+        let (steps, whole) = if resume { kept.read(subject, fits)? } else { (Vec::new(), 0) };
+        let cut = kept.file.set_len(whole).and_then(|()| kept.file.seek(SeekFrom::Start(whole)));
+        cut.map_err(Error::io("shorten", &kept.path))?;
+        if whole == 0 {
+            kept.write(&subject.head)?;
+        }
+        Ok((kept, steps))
+    }
+
+    /// Adds a step.
+    ///
+    /// # Errors
+    /// When the disk refuses.
+    pub fn keep(&mut self, step: &T) -> Result<(), Error> {
+        let line = serde_json::to_string(step).expect("numbers and words are JSON");
+        self.write(&format!("{} {line}", seal(&line)))
+    }
+
+    /// Removes the file, once everything that was made of it is there.
+    ///
+    /// # Errors
+    /// When the disk refuses.
+    pub fn remove(self) -> Result<(), Error> {
+        std::fs::remove_file(&self.path).map_err(Error::io("remove", &self.path))
+    }
+
+    fn write(&mut self, line: &str) -> Result<(), Error> {
+        self.file.write_all(format!("{line}\n").as_bytes()).map_err(Error::io("write", &self.path))
+    }
+
+    /// The steps, and the length of the file that is whole.
+    fn read(&self, subject: &Subject, fits: impl Fn(u64, &T) -> bool) -> Result<(Vec<T>, u64), Error> {
+        let mut reader = BufReader::new(&self.file);
+        let (mut line, mut steps, mut whole) = (String::new(), Vec::new(), 0);
+        while reader.read_line(&mut line).map_err(Error::io("read", &self.path))? > 0 && line.ends_with('\n') {
+            if whole > 0 {
+                let sealed = line.trim_end().split_once(' ').filter(|(found, text)| *found == seal(text));
+                let step = sealed.and_then(|(_, text)| serde_json::from_str(text).ok());
+                let Some(step) = step.filter(|step| fits(steps.len() as u64, step)) else { break };
+                steps.push(step);
+            } else if line.trim_end() != subject.head {
+                let hint = "`--force` replaces them, `--out DIR` writes elsewhere";
+                return Err(refusal(&self.path, format!("runs of another {}", subject.noun), "runs of this one", hint));
+            }
+            whole += line.len() as u64;
+            line.clear();
+        }
+        Ok((steps, whole))
+    }
+}
