@@ -1,7 +1,7 @@
 //! `folkmoot check`: is this scenario sound, and what does it say in full?
 
 use super::figures::count;
-use super::{Failure, talk};
+use super::{Failure, Output, talk};
 use crate::experiment::counterfactual;
 use crate::scenario::{Problem, Problems, Scenario, in_bytes, json_schema};
 use serde_json::{Value, json};
@@ -55,23 +55,22 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let (scenario, warnings) = Scenario::load_with(path, &args.sets)?;
     // Without the rule that its question is about, it must be a scenario too.
     counterfactual(&scenario)?;
-    if args.json {
-        return talk::print(&as_json(&scenario, &warnings, args.resolved));
-    }
-    let words = [Problems(warnings).render(false), caution(&scenario)].into_iter().filter(|part| !part.is_empty());
+    let words = [Problems(warnings.clone()).render(false), caution(&scenario)].into_iter().filter(|part| !part.is_empty());
     let words = words.collect::<Vec<_>>().join("\n");
-    if !words.is_empty() {
+    if !args.json && !words.is_empty() {
         talk::say(words.trim_end());
     }
-    let whole =
-        if args.resolved { scenario.resolved } else { summary(&scenario) + &demand(&scenario) + &at_full_approval(&scenario) };
-    talk::print(&whole)
+    let whole = || match args.resolved {
+        true => scenario.resolved.clone(),
+        false => summary(&scenario) + &demand(&scenario) + &at_full_approval(&scenario),
+    };
+    Output::of(args.json, whole, || as_json(&scenario, &warnings, args.resolved)).print()
 }
 
-fn as_json(scenario: &Scenario, warnings: &[Problem], is_resolved: bool) -> String {
+fn as_json(scenario: &Scenario, warnings: &[Problem], is_resolved: bool) -> Value {
     let outlook = scenario.outlook();
     let loads: Value = scenario.cells.iter().zip(&outlook.loads).map(|(cell, load)| (cell.name.clone(), json!(load))).collect();
-    let checked = json!({
+    json!({
         "name": scenario.name,
         "warnings": warnings.iter().map(Problem::json).collect::<Vec<Value>>(),
         "parties": scenario.demand.parties,
@@ -82,8 +81,7 @@ fn as_json(scenario: &Scenario, warnings: &[Problem], is_resolved: bool) -> Stri
         "loads": loads,
         "runway_months": outlook.runway_months,
         "resolved": is_resolved.then_some(&scenario.resolved),
-    });
-    format!("{checked}\n")
+    })
 }
 
 fn summary(scenario: &Scenario) -> String {

@@ -3,7 +3,7 @@
 use super::conducting::{self, STOP};
 use super::figures::behind;
 use super::scenario::Edit;
-use super::{Failure, talk};
+use super::{Failure, Output};
 use crate::experiment::dead::{Baseline, Liveness, Variation, vary_all};
 use serde_json::{Value, json};
 use std::path::Path;
@@ -24,7 +24,7 @@ pub fn dead(path: &Path, edits: &[Edit], json: bool) -> Result<ExitCode, Failure
     if STOP.load(Ordering::Relaxed) {
         return Err(Failure::interrupted("interrupted, and nothing was kept"));
     }
-    talk::print(&if json { format!("{}\n", as_json(&scenario.name, &answers)) } else { in_words(&scenario.name, &answers) })
+    Output::of(json, || in_words(&scenario.name, &answers), || as_json(&scenario.name, &answers)).print()
 }
 
 fn as_json(name: &str, answers: &[Variation]) -> Value {

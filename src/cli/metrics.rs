@@ -1,11 +1,12 @@
 //! `folkmoot metrics`: what is measured, from the registry, or the columns of one scenario.
 
-use super::{Failure, figures};
+use super::{Failure, Output, figures};
 use crate::folder::{direction, unit, when};
 use crate::metrics::{self, Better, Column, Columns, Unit};
 use crate::scenario::Scenario;
 use serde_json::Value;
 use std::path::PathBuf;
+use std::process::ExitCode;
 
 const EXAMPLES: &str = "\
 Examples:
@@ -32,18 +33,15 @@ pub struct Args {
 ///
 /// # Errors
 /// What is wrong with the scenario.
-pub fn metrics(args: &Args) -> Result<String, Failure> {
+pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let entries: Vec<Entry> = match &args.scenario {
         Some(path) => columns(&Scenario::load(path)?),
         None => metrics::all().map(of_metric).chain(metrics::families().map(of_metric)).collect(),
     };
-    if args.json {
-        let object = |entry: Entry| KEYS.into_iter().zip(entry).collect::<Value>();
-        return Ok(format!("{}\n", entries.into_iter().map(object).collect::<Value>()));
-    }
-    let rows = std::iter::once(KEYS.map(str::to_owned)).chain(entries);
+    let objects = entries.iter().map(|entry| KEYS.into_iter().zip(entry.clone()).collect::<Value>());
     // Sources are for programs: a table has no room for them.
-    Ok(figures::aligned(rows.map(|[cells @ .., _]| cells)))
+    let rows = std::iter::once(KEYS.map(str::to_owned)).chain(entries.clone()).map(|[cells @ .., _]| cells);
+    Output::of(args.json, || figures::aligned(rows), || objects.collect::<Value>()).print()
 }
 
 /// What is said of a metric.

@@ -18,6 +18,7 @@ mod merge;
 mod metrics;
 mod misread;
 mod new;
+mod output;
 mod plot;
 pub mod power;
 mod progress;
@@ -38,8 +39,9 @@ mod words;
 
 use crate::folder::{BUILD, Build};
 use clap::error::ErrorKind;
-use clap::{Parser, Subcommand};
+use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 use failure::Failure;
+use output::Output;
 use std::ffi::OsString;
 use std::path::Path;
 use std::process::ExitCode;
@@ -72,25 +74,42 @@ struct CommandLine {
     verb: Verb,
 }
 
-#[derive(Subcommand)]
-enum Verb {
-    New(new::Args),
-    Check(check::Args),
-    Run(run::Args),
-    Sweep(sweep::Args),
-    Merge(merge::Args),
-    Replay(replay::Args),
-    Verify(verify::Args),
-    Sensitivity(sensitivity::Args),
-    Summarize(summarize::Args),
-    Discover(discover::Args),
-    Plot(plot::Args),
-    Metrics(metrics::Args),
-    Power(power::Args),
-    Trace(trace::Args),
-    Compare(compare::Args),
-    Brief(brief::Args),
-    Validate(validate::Args),
+/// The verbs, in the order of the help. The module of each has its `Args` and a `run` that takes them.
+macro_rules! verbs {
+    ($($verb:ident: $module:ident,)*) => {
+        #[derive(Subcommand)]
+        enum Verb {
+            $($verb($module::Args),)*
+        }
+
+        impl Verb {
+            fn run(&self) -> Result<ExitCode, Failure> {
+                match self {
+                    $(Verb::$verb(args) => $module::run(args),)*
+                }
+            }
+        }
+    };
+}
+
+verbs! {
+    New: new,
+    Check: check,
+    Run: run,
+    Sweep: sweep,
+    Merge: merge,
+    Replay: replay,
+    Verify: verify,
+    Sensitivity: sensitivity,
+    Summarize: summarize,
+    Discover: discover,
+    Plot: plot,
+    Metrics: metrics,
+    Power: power,
+    Trace: trace,
+    Compare: compare,
+    Brief: brief,
+    Validate: validate,
 }
 
 /// Exit code for a wrong request.
@@ -100,31 +119,17 @@ const WRONG_REQUEST: u8 = 2;
 pub fn main() -> ExitCode {
     let build = Build { commit: env!("FOLKMOOT_COMMIT"), rustc: env!("FOLKMOOT_RUSTC"), target: env!("FOLKMOOT_TARGET") };
     BUILD.get_or_init(|| build);
-    let line = match CommandLine::try_parse() {
-        Ok(line) => line,
-        Err(error) => return misread(&error),
-    };
-    let tell = |answer: Result<String, Failure>| answer.and_then(|text| talk::print(&text));
-    let (done, json) = match line.verb {
-        Verb::New(args) => (new::run(&args), false),
-        Verb::Check(args) => (check::run(&args), args.json),
-        Verb::Run(args) => (run::run(&args), args.json),
-        Verb::Sweep(args) => (sweep::run(&args), args.json),
-        Verb::Sensitivity(args) => (sensitivity::run(&args), args.json),
-        Verb::Merge(args) => (merge::run(&args), args.json),
-        Verb::Summarize(args) => (tell(summarize::summed(&args)), args.json),
-        Verb::Discover(args) => (tell(discover::found(&args)), args.json),
-        Verb::Plot(args) => (plot::plot(&args), args.json),
-        Verb::Replay(args) => (replay::run(&args), args.json),
-        Verb::Verify(args) => (verify::run(&args), args.json),
-        Verb::Metrics(args) => (tell(metrics::metrics(&args)), args.json),
-        Verb::Power(args) => (power::power(&args), args.json),
-        Verb::Trace(args) => (tell(trace::trace(&args)), args.json),
-        Verb::Compare(args) => (compare::compare(&args), args.json),
-        Verb::Brief(args) => (brief::run(&args), false),
-        Verb::Validate(args) => (validate::run(&args), args.json),
-    };
-    done.unwrap_or_else(|failure| failure.tell(json))
+    match read() {
+        Ok((verb, json)) => verb.run().unwrap_or_else(|failure| failure.tell(json)),
+        Err(error) => misread(&error),
+    }
+}
+
+/// The verb of the command line, and whether it was given `--json`, which not all of them have.
+fn read() -> Result<(Verb, bool), clap::Error> {
+    let line = CommandLine::command().try_get_matches()?;
+    let json = line.subcommand().is_some_and(|(_, args)| matches!(args.try_get_one::<bool>("json"), Ok(Some(true))));
+    Ok((CommandLine::from_arg_matches(&line)?.verb, json))
 }
 
 /// The arguments of a verb that is asked of a folder with these options, and with what it does unless it is told otherwise.

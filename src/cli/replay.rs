@@ -3,7 +3,7 @@
 use super::conducting::{self, STOP};
 use super::line::Line;
 use super::telling::{self, Narrow};
-use super::{Failure, talk, words};
+use super::{Failure, Output, talk, words};
 use crate::experiment::origin::{Origin, each_line};
 use crate::experiment::verify::{Again, Agreement, Difference, RowCheck, header};
 use crate::folder::{Manifest, RUNS, SHARDS};
@@ -70,8 +70,7 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let Some((made, found)) = again.make(&row) else {
         return Ok(ExitCode::from(130));
     };
-    let text = if args.json { as_json(&origin, &row, &made, &found) } else { in_words(args, &origin, &row, &made, &found) };
-    talk::print(&text)?;
+    Output::of(args.json, || in_words(args, &origin, &row, &made, &found), || as_json(&origin, &row, &made, &found)).print()?;
     Ok(ExitCode::from(if matches!(found, Agreement::Differs(_)) { 1 } else { 0 }))
 }
 
@@ -171,10 +170,10 @@ fn in_words(args: &Args, origin: &Origin, row: &RowCheck, made: &Run, found: &Ag
     text + &format!("Its story: {}\n", story.0)
 }
 
-fn as_json(origin: &Origin, row: &RowCheck, made: &Run, found: &Agreement) -> String {
+fn as_json(origin: &Origin, row: &RowCheck, made: &Run, found: &Agreement) -> Value {
     let metrics = origin.plan.columns.iter().zip(&made.metrics).map(|(column, value)| (column.id.clone(), json!(value)));
     let axes = origin.axes(made.point).into_iter().map(|(path, value)| (path.to_owned(), json!(value)));
-    let object = json!({
+    json!({
         "run_id": row.text.get(..16),
         "folder": origin.folder.display().to_string(),
         "point": origin.layout.stems[made.point].point,
@@ -184,6 +183,5 @@ fn as_json(origin: &Origin, row: &RowCheck, made: &Run, found: &Agreement) -> St
         "axes": axes.collect::<Map<String, Value>>(),
         "metrics": metrics.collect::<Map<String, Value>>(),
         "same": !matches!(found, Agreement::Differs(_)),
-    });
-    format!("{object}\n")
+    })
 }

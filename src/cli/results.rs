@@ -120,15 +120,6 @@ pub fn left<N: AsRef<str>>(folder: &Path, files: &[(N, Vec<u8>)], force: bool) -
     }
 }
 
-/// Replaces tables and pictures in a folder of their own, and says where files are now that somebody changed.
-///
-/// # Errors
-/// When the disk refuses; the old files are then still there.
-pub fn replace(folder: &Path, files: &[(String, Vec<u8>)]) -> Result<(), Failure> {
-    say_aside(&leave(folder, files, true)?.aside);
-    Ok(())
-}
-
 /// Says where files of somebody else are now.
 pub fn say_aside(paths: &[PathBuf]) {
     for path in paths {

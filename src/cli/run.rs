@@ -4,7 +4,7 @@ use super::conducting::{self, STOP, WorkArgs};
 use super::line::Line;
 use super::progress::Bar;
 use super::scenario::{self, Edit};
-use super::{EXIT_CODES, Failure, talk, words};
+use super::{EXIT_CODES, Failure, Output, words};
 use crate::experiment::{BESIDE, Conclusion, RunRequest, conduct};
 use crate::runs::Identity;
 use crate::scenario::{MOST_RUNS, Scenario};
@@ -88,7 +88,7 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     };
     let again = line(args, &typed, &scenario, replicates).out(args.out.as_deref()).0;
     let in_words = || words::in_words(&finished, &scenario, &again, args.all);
-    talk::print(&if args.json { words::as_json(&finished, &scenario) } else { in_words() })?;
+    Output::of(args.json, in_words, || words::as_json(&finished, &scenario)).print()?;
     conducting::complete(&out, already, &finished.runs, finished.undrawn)
 }
 

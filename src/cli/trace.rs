@@ -1,9 +1,10 @@
 //! `folkmoot trace`: the story of one run, of one proposal, of one party.
 
-use super::Failure;
 use super::scenario::{self, Edit};
 use super::telling::{self, Narrow};
+use super::{Failure, talk};
 use std::path::PathBuf;
+use std::process::ExitCode;
 
 const EXAMPLES: &str = "\
 Examples:
@@ -59,7 +60,7 @@ pub struct Args {
 ///
 /// # Errors
 /// What is wrong with the scenario, and names and days that it does not have.
-pub fn trace(args: &Args) -> Result<String, Failure> {
+pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let scenario = scenario::load(&args.scenario, &scenario::with_seed(&args.sets, args.seed))?;
-    telling::story(&scenario, args.replicate, &args.narrow, args.json)
+    talk::print(&telling::story(&scenario, args.replicate, &args.narrow, args.json)?)
 }

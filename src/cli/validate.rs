@@ -1,6 +1,6 @@
 //! `folkmoot validate`: published numbers against what is answered here.
 
-use super::{Failure, WRONG_REQUEST, figures, talk};
+use super::{Failure, Output, WRONG_REQUEST, figures};
 use crate::validate::{self, Basis, Coverage, Mismatch, Observation, Plan, VectorError};
 use serde_json::{Value, json};
 use std::path::PathBuf;
@@ -46,7 +46,7 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
         |error: &VectorError| Failure::wrong(&format!("{file}: {}", error.place), &error.found, &error.expected, &error.hint);
     let vectors = validate::read(&text).map_err(|error| malformed(&error))?;
     let fared = validate::validate(&vectors, Some(Plan::USUAL)).map_err(|error| malformed(&error))?;
-    talk::print(&if args.json { format!("{}\n", as_json(&fared)) } else { as_text(&fared) })?;
+    Output::of(args.json, || as_text(&fared), || as_json(&fared)).print()?;
     let mut refused = fared.iter().flat_map(|kind| &kind.refused).peekable();
     if refused.peek().is_some() {
         for error in refused.filter(|_| !args.json) {

@@ -2,11 +2,11 @@
 
 use super::conducting::{self, STOP};
 use super::progress::replay;
-use super::{Failure, talk};
+use super::{Failure, Output};
 use crate::experiment::origin::Origin;
 use crate::experiment::verify::{Difference, Files, Verification, VerifyRequest, verify};
 use crate::runs::MODEL_VERSION;
-use serde_json::json;
+use serde_json::{Value, json};
 use std::path::PathBuf;
 use std::process::ExitCode;
 
@@ -62,12 +62,12 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let threads = conducting::threads(args.threads);
     let request = VerifyRequest { origin: &origin, sample: args.sample, seed: args.seed, threads };
     let verdict = verify(&request, &STOP)?.ok_or_else(conducting::gone)?;
-    talk::print(&if args.json { as_json(&origin, &verdict) } else { in_words(&origin, &verdict, args.seed) })?;
+    Output::of(args.json, || in_words(&origin, &verdict, args.seed), || as_json(&origin, &verdict)).print()?;
     let good = verdict.files != Files::Changed && verdict.differing.is_empty();
     Ok(ExitCode::from(if good { 0 } else { 1 }))
 }
 
-fn as_json(origin: &Origin, verdict: &Verification) -> String {
+fn as_json(origin: &Origin, verdict: &Verification) -> Value {
     let Verification { files, rows, sampled, left_out, differing } = verdict;
     let files = match files {
         Files::Same => "same",
@@ -79,7 +79,7 @@ fn as_json(origin: &Origin, verdict: &Verification) -> String {
         let replay = replay(run_id, &origin.folder);
         json!({ "run_id": run_id, "line": line, "column": column, "found": found, "expected": expected, "replay": replay })
     };
-    let object = json!({
+    json!({
         "folder": origin.folder.display().to_string(),
         "name": origin.manifest.name,
         "status": origin.manifest.status.word(),
@@ -90,8 +90,7 @@ fn as_json(origin: &Origin, verdict: &Verification) -> String {
         "sampled": sampled,
         "left_out": left_out,
         "differing": differing.iter().map(one).collect::<Vec<_>>(),
-    });
-    format!("{object}\n")
+    })
 }
 
 fn in_words(origin: &Origin, verdict: &Verification, seed: u64) -> String {

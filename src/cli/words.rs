@@ -113,16 +113,15 @@ fn interval(unit: Unit, summary: &Summary) -> String {
 }
 
 /// The summary as one object.
-pub fn as_json(finished: &RunResults, scenario: &Scenario) -> String {
-    let object = RunJson {
+pub fn as_json(finished: &RunResults, scenario: &Scenario) -> impl Serialize {
+    RunJson {
         scenario: &scenario.name,
         seed: in_json(scenario.seed),
         replicates: finished.runs.total(),
         model_version: MODEL_VERSION,
         metrics: InOrder(|| finished.findings.iter().map(|found| (&found.metric.id, numbers(found.summary.as_ref())))),
         runs_failed: finished.runs.failed(),
-    };
-    serde_json::to_string(&object).expect("numbers and names are JSON") + "\n"
+    }
 }
 
 /// A whole number that every reader keeps exact: text where a float would not hold it.

@@ -16,7 +16,7 @@ use super::line::Line;
 use super::progress::over_versions;
 use super::scenario::{self, Edit};
 use super::variant::{self, Files, Variant};
-use super::{Failure, results, talk};
+use super::{Failure, Output, talk};
 use crate::experiment::brief::{Brief, BriefRequest, brief};
 use crate::export::brief::{MOST_SETS, html};
 use crate::folder::csv_table;
@@ -123,14 +123,12 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
         again: line(args, trials, variants[0].scenario.seed),
     };
     let page = words::page(&report);
-    talk::print(&words::briefly(&page))?;
-    let mut files = vec![("brief.html".to_owned(), html(&page).into_bytes())];
+    let mut output = Output::in_words(words::briefly(&page)).file("brief.html", html(&page).into_bytes());
     if report.researchers {
-        files.push(("trials.csv".to_owned(), researchers::data(&report)));
+        output = output.file("trials.csv", researchers::data(&report));
     }
-    results::replace(&args.out, &files)?;
     let file = args.out.join("brief.html");
-    talk::say(&format!("results: {}", file.display()));
+    output.deliver(&args.out, &file)?;
     // Tables for researchers take as many sheets as they need.
     browser::print(&file, if report.researchers { usize::MAX } else { 1 + usize::from(page.power.is_some()) });
     if report.quick {
@@ -162,13 +160,9 @@ pub fn assumptions(
     let brief = lived(variants, trials, SCREENED, threads)?;
     let names: Vec<String> = variants.iter().map(Variant::title).collect();
     let rows = researchers::assumptions(&names, &brief.asked);
-    talk::print(&hangs::turned(&names, &brief))?;
-    talk::print(&aligned(&rows))?;
-    if let Some(folder) = out {
-        results::replace(folder, &[("assumptions.csv".to_owned(), csv_table(rows))])?;
-        talk::say(&format!("results: {}", folder.display()));
-    }
-    Ok(ExitCode::SUCCESS)
+    let output = Output::in_words(hangs::turned(&names, &brief) + &aligned(&rows));
+    let Some(folder) = out else { return output.print() };
+    output.file("assumptions.csv", csv_table(rows)).deliver(folder, folder)
 }
 
 /// Letters that a name has room for.

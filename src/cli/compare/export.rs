@@ -2,7 +2,7 @@
 
 use super::Report;
 use crate::cli::figures::{apart, header};
-use crate::cli::{Failure, results};
+use crate::cli::{Failure, Output};
 use crate::experiment::compare::{Contrast, LEVEL, Pair, contrasts};
 use crate::export::{Chart, Effect, Picture};
 use crate::folder::{CHECKPOINT, csv_table, refuse_old, refuse_results, stems};
@@ -29,20 +29,17 @@ pub fn refuse(folder: &Path, force: bool, resume: bool) -> Result<(), Failure> {
     Ok([CONTRASTS, CHANGES].iter().try_for_each(|name| refuse_old(&folder.join(name), may_go, hint))?)
 }
 
-/// Writes tables and picture.
-///
-/// # Errors
-/// When the disk refuses.
-pub fn write(report: &Report, folder: &Path, command: &str) -> Result<(), Failure> {
+/// Adds tables and pictures.
+pub fn attach<'r>(output: Output<'r>, report: &'r Report, command: &'r str) -> Output<'r> {
     let names: Vec<&str> = report.variants.iter().map(|variant| variant.label.as_str()).collect();
-    let mut files = vec![(CONTRASTS.to_owned(), contrasts(&report.verdict, &names)), (CHANGES.to_owned(), changes(report))];
-    if cfg!(feature = "plots") {
-        let names = stems("contrasts", report.verdict.pairs.iter().map(|pair| labels(report, pair).to_vec()));
-        for (pair, stem) in report.verdict.pairs.iter().zip(names) {
-            files.extend(results::picture(&format!("plots/{stem}"), picture(report, pair, command).draw()));
-        }
-    }
-    results::replace(folder, &files)
+    let output = output.file(CONTRASTS, contrasts(&report.verdict, &names)).file(CHANGES, changes(report));
+    let stems = stems("contrasts", report.verdict.pairs.iter().map(|pair| labels(report, pair).to_vec()));
+    report
+        .verdict
+        .pairs
+        .iter()
+        .zip(stems)
+        .fold(output, |output, (pair, stem)| output.picture(&stem, picture(report, pair, command)))
 }
 
 /// Differences that have room on a page.

@@ -8,7 +8,7 @@ use crate::story::outcome_word;
 use serde_json::{Map, Value, json};
 
 /// The whole.
-pub fn of(report: &Report) -> String {
+pub fn of(report: &Report) -> Value {
     let scenarios: Vec<Value> = report
         .variants
         .iter()
@@ -22,15 +22,14 @@ pub fn of(report: &Report) -> String {
     let metrics: Map<String, Value> =
         standings.map(|standing| (standing.metric.id.clone(), json!({ "n": standing.n, "best": standing.best }))).collect();
     let pairs: Vec<Value> = report.verdict.pairs.iter().map(|pair| of_pair(report, pair)).collect();
-    let object = json!({
+    json!({
         "seed": in_json(report.variants[0].scenario.seed),
         "replicates": report.replicates,
         "model_version": MODEL_VERSION,
         "scenarios": scenarios,
         "metrics": metrics,
         "pairs": pairs,
-    });
-    format!("{object}\n")
+    })
 }
 
 fn of_pair(report: &Report, pair: &Pair) -> Value {

@@ -9,7 +9,7 @@ use super::figures::once;
 use super::line::Line;
 use super::scenario::{self, Edit};
 use super::variant::{self, Files, Variant};
-use super::{EXIT_CODES, Failure, brief, progress, talk};
+use super::{EXIT_CODES, Failure, Output, brief, progress};
 use crate::experiment::compare::{self as experiment, Contest};
 use crate::metrics::Columns;
 use crate::scenario::MOST_RUNS;
@@ -100,7 +100,7 @@ struct Report<'a> {
 ///
 /// # Errors
 /// What is wrong with the request, a scenario, the folder or the machine.
-pub fn compare(args: &Args) -> Result<ExitCode, Failure> {
+pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let variants = variant::all(&args.files, &args.sets, args.seed)?;
     if args.assumptions {
         let trials = args.replicates.unwrap_or(u64::from(variants[0].scenario.replicates));
@@ -126,14 +126,13 @@ pub fn compare(args: &Args) -> Result<ExitCode, Failure> {
     bar.finish_and_clear();
     let verdict = verdict?.ok_or_else(|| interrupted(args, n, replicates))?;
     let report = Report { variants: &variants, replicates, verdict };
-    talk::print(&if args.json { json::of(&report) } else { words::of(&report) })?;
-    if let Some(folder) = &args.out {
-        export::write(&report, folder, &command(args, &report))?;
-    }
-    if let Some(kept) = kept {
-        kept.remove()?;
-    }
-    args.out.iter().for_each(|folder| talk::say(&format!("results: {}", folder.display())));
+    let command = command(args, &report);
+    let output = Output::of(args.json, || words::of(&report), || json::of(&report));
+    match &args.out {
+        Some(folder) => export::attach(output, &report, &command).deliver(folder, folder)?,
+        None => output.print()?,
+    };
+    kept.map_or(Ok(()), |kept| kept.remove())?;
     Ok(ExitCode::from(if report.verdict.failed.iter().any(|n| *n > 0) { 3 } else { 0 }))
 }
 

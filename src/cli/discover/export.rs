@@ -2,31 +2,27 @@
 
 use super::inputs::{ends, let_in};
 use super::{Report, picture};
-use crate::cli::results;
+use crate::cli::Output;
 use crate::discovery::{FinalBox, Limit};
 use crate::folder::{OF_BOXES, OF_PEELING, cell, column_names, csv_table};
 use crate::scenario::Scale;
 use crate::tables::Levels;
-use std::path::Path;
 
 /// The table of boxes.
 pub const BOXES: &str = "boxes.csv";
 /// The table of the ways to them.
 pub const PEELING: &str = "peeling.csv";
 
-/// Writes tables and picture; those of an earlier search go.
-pub fn write(report: &Report, folder: &Path) {
+/// Adds tables and picture; those of an earlier search go.
+pub fn attach<'r>(output: Output<'r>, report: &'r Report) -> Output<'r> {
     let limits = report.found.boxes.iter().enumerate().flat_map(|(at, found)| limits(report, at, found));
     let boxes = csv_table(std::iter::once(column_names(OF_BOXES).collect()).chain(limits));
-    let mut files = vec![(BOXES.to_owned(), boxes), (PEELING.to_owned(), peeling(report))];
-    if cfg!(feature = "plots") && !report.found.boxes.is_empty() {
-        files.extend(results::picture("plots/boxes", picture::of(report).draw()));
+    let mut output = output.file(BOXES, boxes).file(PEELING, peeling(report));
+    if !report.found.boxes.is_empty() {
+        output = output.picture("boxes", picture::of(report));
     }
     // Without a new picture an old one would show other boxes.
-    if files.len() == 2 {
-        files.extend(["plots/boxes.svg", "plots/boxes.png"].map(|name| (name.to_owned(), Vec::new())));
-    }
-    results::write(folder, &files, true);
+    if output.draw().len() == 2 { output.file("plots/boxes.svg", Vec::new()).file("plots/boxes.png", Vec::new()) } else { output }
 }
 
 /// A row for each limit of a box.

@@ -7,11 +7,11 @@ use crate::cli::words::with;
 use crate::discovery::{FinalBox, Limit, Node, Restriction};
 use serde_json::{Value, json};
 
-/// The object, with a line end.
-pub fn of(report: &Report) -> String {
+/// The object.
+pub fn of(report: &Report) -> Value {
     let p = report.found.last.as_ref().map(|ending| ending.p).or_else(|| report.found.boxes.last().map(|found| found.p));
     let boxes: Vec<Value> = report.found.boxes.iter().map(|found| one(report, found)).collect();
-    let object = json!({
+    json!({
         "name": report.tables.about.name,
         "where": report.condition.shown,
         "runs": report.all.runs,
@@ -21,8 +21,7 @@ pub fn of(report: &Report) -> String {
         "p": p,
         "boxes": boxes,
         "tree": node(report, report.tree),
-    });
-    format!("{object}\n")
+    })
 }
 
 fn one(report: &Report, found: &FinalBox) -> Value {

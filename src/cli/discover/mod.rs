@@ -12,13 +12,14 @@ pub use condition::Condition;
 use super::figures::{full, plain};
 use super::line::Line;
 use super::results::{self, axes, usual_folder};
-use super::{Failure, usual};
+use super::{Failure, Output, talk, usual};
 use crate::discovery::{CaseCount, Criterion, Discovery, Growth, Node, Patience, Search, discover, tree};
 use crate::metrics::Unit;
 use crate::scenario::{Scale, quantity};
 use crate::tables::Tables;
 use inputs::SearchSpace;
 use std::path::PathBuf;
+use std::process::ExitCode;
 
 const EXAMPLES: &str = "\
 Examples:
@@ -111,6 +112,11 @@ struct Report<'t> {
     again: String,
 }
 
+/// Prints what [`found`] gives, and fails as that does.
+pub fn run(args: &Args) -> Result<ExitCode, Failure> {
+    talk::print(&found(args)?)
+}
+
 /// Searches, leaves tables and picture in the folder, and gives what there is to tell.
 ///
 /// # Errors
@@ -145,8 +151,9 @@ pub fn found(args: &Args) -> Result<String, Failure> {
         command: command(args, &usual_folder(&tables.about.name)),
         again: command(args, &args.folder.to_string_lossy()),
     };
-    export::write(&report, &args.folder);
-    Ok(if args.json { json::of(&report) } else { words::of(&report) })
+    let mut output = export::attach(Output::of(args.json, || words::of(&report), || json::of(&report)), &report);
+    results::write(&args.folder, output.draw(), true);
+    Ok(output.text)
 }
 
 /// What one step takes off, if it is a little.

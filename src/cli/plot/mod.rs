@@ -4,7 +4,7 @@ mod survey;
 
 use super::line::Line;
 use super::results::{self, axes};
-use super::{Failure, talk};
+use super::{Failure, Output, talk};
 use crate::export::Drawing;
 use crate::export::survey::Survey;
 use crate::folder::Kind;
@@ -76,7 +76,7 @@ type Side = (usize, bool);
 /// # Errors
 /// When it is no finished result folder, an axis or a metric is not there, a kind that was asked for does not fit, or the disk
 /// refuses.
-pub fn plot(args: &Args) -> Result<ExitCode, Failure> {
+pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let tables = results::open(&args.folder, &args.worlds)?;
     let by = if args.by.is_empty() { tables.levers() } else { axes(&tables, "--by", &args.by)? };
     let settings = Settings::of(&tables, &by)?;
@@ -98,20 +98,14 @@ pub fn plot(args: &Args) -> Result<ExitCode, Failure> {
         return Err(does_not_fit(args, &survey, Kind::Intervals));
     }
     let is_written = results::write(&args.folder, &files, true);
-    if args.json {
+    let object = || {
         let written = files.iter().filter(|_| is_written).map(|(name, _)| args.folder.join(name).display().to_string());
-        let written: Vec<String> = written.collect();
-        let skipped: Vec<serde_json::Value> = skipped
-            .iter()
-            .map(|kind| json!({ "kind": kind.word(), "needs": kind.needs(), "found": survey.lacks(*kind) }))
-            .collect();
-        return talk::print(&format!("{}\n", json!({ "written": written, "titles": titles, "skipped": skipped })));
-    }
-    if !is_written {
-        // What they would have shown.
-        talk::print(&format!("{}\n", titles.join("\n")))?;
-    }
-    for kind in &skipped {
+        let why = |kind: &Kind| json!({ "kind": kind.word(), "needs": kind.needs(), "found": survey.lacks(*kind) });
+        json!({ "written": written.collect::<Vec<_>>(), "titles": titles, "skipped": skipped.iter().map(why).collect::<Vec<_>>() })
+    };
+    // Pictures that could not be written say what they would have shown.
+    Output::of(args.json, || if is_written { String::new() } else { titles.join("\n") + "\n" }, object).print()?;
+    for kind in skipped.iter().filter(|_| !args.json) {
         talk::say(&format!("not drawn: {}, which needs {}; found {}", kind.word(), kind.needs(), survey.lacks(*kind)));
     }
     Ok(ExitCode::SUCCESS)

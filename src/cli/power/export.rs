@@ -4,7 +4,7 @@ use super::sheet::Sheet;
 use super::stages::AtRest;
 use super::words;
 use crate::cli::figures::header;
-use crate::cli::{Failure, results, talk};
+use crate::cli::{Failure, Output, talk};
 use crate::export::{Chart, Dot, Picture};
 use crate::folder::{refuse_old, refuse_results, stems, write_new};
 use std::path::Path;
@@ -40,13 +40,19 @@ fn is_png(path: &Path) -> Option<bool> {
     }
 }
 
-/// What goes into the folder: `power.csv` and a picture of every stage in which some seats have more power than others.
+/// Adds what goes into the folder: `power.csv` and a picture of every stage in which some seats have more power than others.
 ///
 /// # Errors
 /// When a run or a sweep has its results there, and when one of the files is there already, without `force`.
-pub fn files(stages: &[AtRest], folder: &Path, force: bool, command: &str) -> Result<Vec<(String, Vec<u8>)>, Failure> {
+pub fn attach<'r>(
+    output: Output<'r>,
+    stages: &'r [AtRest],
+    folder: &Path,
+    force: bool,
+    command: &'r str,
+) -> Result<Output<'r>, Failure> {
     refuse_results(folder)?;
-    let mut files = vec![("power.csv".to_owned(), table(stages))];
+    let mut output = output.file("power.csv", table(stages));
     let mut alike = Vec::new();
     if cfg!(feature = "plots") {
         for (stage, stem) in stages.iter().zip(stems("weight_and_power", stages.iter().map(AtRest::names))) {
@@ -57,16 +63,17 @@ pub fn files(stages: &[AtRest], folder: &Path, force: bool, command: &str) -> Re
             }
             let body = stage.body.as_deref().unwrap_or_default();
             let title = format!("Weight and power: {} / {}, {} by {body}", stage.kind, stage.stage, stage.mechanism);
-            files.extend(results::picture(&format!("plots/{stem}"), portrait(sheet, &title, command).draw()));
+            output = output.picture(&stem, portrait(sheet, &title, command));
         }
     }
+    let files = output.draw();
     if !alike.is_empty() {
         alike.dedup();
         talk::say(&format!("no picture where all seats weigh and decide alike: {}", alike.join(", ")));
     }
     let hint = "`--force` replaces it, `--out DIR` writes elsewhere";
     files.iter().try_for_each(|(name, _)| refuse_old(&folder.join(name), force, hint))?;
-    Ok(files)
+    Ok(output)
 }
 
 /// Whether a picture would have a single dot.

@@ -10,7 +10,7 @@ mod words;
 
 use super::line::Line;
 use super::scenario::{self, Edit};
-use super::{Failure, results, talk};
+use super::{Failure, Output, talk};
 use crate::power::BigUint;
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -91,7 +91,7 @@ const SEED: u64 = 1;
 ///
 /// # Errors
 /// What is wrong with the request, or with the place for the results.
-pub fn power(args: &Args) -> Result<ExitCode, Failure> {
+pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     match &args.scenario {
         Some(path) => of_scenario(args, path),
         None => of_weights(args),
@@ -110,8 +110,7 @@ fn of_weights(args: &Args) -> Result<ExitCode, Failure> {
     let sheet = input::sheet(given, args.quota.as_deref(), args.seed.unwrap_or(SEED))?;
     let command = command(args);
     args.out.iter().try_for_each(|path| export::refuse(path, args.force))?;
-    let text = if args.json { format!("{}\n", json::of_sheet(&sheet)) } else { words::of_sheet(&sheet, &[]) };
-    talk::print(&text)?;
+    Output::of(args.json, || words::of_sheet(&sheet, &[]), || json::of_sheet(&sheet)).print()?;
     if let Some(path) = &args.out {
         export::one_picture(&sheet, path, &command)?;
         talk::say(&format!("picture: {}", path.display()));
@@ -122,17 +121,10 @@ fn of_weights(args: &Args) -> Result<ExitCode, Failure> {
 fn of_scenario(args: &Args, path: &std::path::Path) -> Result<ExitCode, Failure> {
     let scenario = scenario::load(path, &scenario::with_seed(&args.sets, args.seed))?;
     let stages = stages::of(&scenario);
-    let files = args.out.as_ref().map(|folder| export::files(&stages, folder, args.force, &command(args))).transpose()?;
-    let text = match args.json {
-        true => format!("{}\n", json::of_stages(&scenario, &stages)),
-        false => words::of_stages(&scenario, &stages),
-    };
-    talk::print(&text)?;
-    if let (Some(folder), Some(files)) = (&args.out, files) {
-        results::replace(folder, &files)?;
-        talk::say(&format!("results: {}", folder.display()));
-    }
-    Ok(ExitCode::SUCCESS)
+    let command = command(args);
+    let output = Output::of(args.json, || words::of_stages(&scenario, &stages), || json::of_stages(&scenario, &stages));
+    let Some(folder) = &args.out else { return output.print() };
+    export::attach(output, &stages, folder, args.force, &command)?.deliver(folder, folder)
 }
 
 /// The command that says the same, without where it writes.

@@ -3,10 +3,10 @@
 use super::{Args, json, picture, words};
 use crate::cli::line::Line;
 use crate::cli::results::{self, usual_folder};
-use crate::cli::{Failure, conducting, sweep, talk};
+use crate::cli::{Failure, Output, conducting, sweep, talk};
 use crate::experiment::How;
 use crate::experiment::estimates::sensitivity as table;
-use crate::experiment::sensitivity::{Sensitivity, foresee, sensitivity};
+use crate::experiment::sensitivity::{foresee, sensitivity};
 use crate::experiment::sweep::SweepRequest;
 use crate::folder::{Mode, SENSITIVITY};
 use crate::plan::{Instead, Plan};
@@ -18,8 +18,8 @@ use std::process::ExitCode;
 /// # Errors
 /// When it holds no finished sweep, or nothing can be said of it.
 pub fn of_folder(args: &Args, folder: &Path) -> Result<ExitCode, Failure> {
-    let (answer, is_left) = left(folder, &args.metrics)?;
-    talk::print(&if args.json { json::object(&answer) } else { words::in_words(&answer, &line(args)) })?;
+    let (text, is_left) = left(folder, &args.metrics, args.json, &line(args))?;
+    talk::print(&text)?;
     if is_left {
         talk::say(&format!("results: {}", folder.join(SENSITIVITY).display()));
     }
@@ -31,25 +31,24 @@ pub fn of_folder(args: &Args, folder: &Path) -> Result<ExitCode, Failure> {
 /// # Errors
 /// As [`of_folder`].
 pub fn told(folder: &Path) -> Result<String, Failure> {
-    left(folder, &[]).map(|(answer, _)| words::in_words(&answer, &plain(folder, &[]).0))
+    left(folder, &[], false, &plain(folder, &[]).0).map(|(text, _)| text)
 }
 
 /// Answers, and leaves table and picture in the folder, each replaced whole, if it takes them; gives whether it did.
-fn left(folder: &Path, asked: &[String]) -> Result<(Sensitivity, bool), Failure> {
+fn left(folder: &Path, asked: &[String], json: bool, again: &str) -> Result<(String, bool), Failure> {
     let answer = sensitivity(folder, asked)?;
     results::warn_of_changed(folder, &answer.swept.tables);
     // The picture does not say where the folder lies: the same bytes everywhere.
     let usual = usual_folder(&answer.swept.manifest.name);
     let canonical = format!("{}; {}", answer.swept.manifest.command, plain(Path::new(&usual), asked).0);
-    let mut files = vec![(SENSITIVITY.to_owned(), table(&answer))];
-    if cfg!(feature = "plots") {
-        files.extend(results::picture("plots/sensitivity", picture::of(&answer, &canonical).draw()));
-    }
-    let is_left = results::left(folder, &files, true).is_some();
+    let mut output = Output::of(json, || words::in_words(&answer, again), || json::object(&answer))
+        .file(SENSITIVITY, table(&answer))
+        .picture("sensitivity", picture::of(&answer, &canonical));
+    let is_left = results::left(folder, output.draw(), true).is_some();
     for (metric, why) in &answer.left_out {
         talk::say(&format!("warning: {metric} is left out: {why}"));
     }
-    Ok((answer, is_left))
+    Ok((output.text, is_left))
 }
 
 /// Sweeps, unless that was done, and answers.

@@ -7,8 +7,8 @@ use crate::runs::MODEL_VERSION;
 use crate::stats::sensitivity::Estimate;
 use serde_json::{Value, json};
 
-/// The object, with a line end.
-pub fn object(answer: &Sensitivity) -> String {
+/// The object.
+pub fn object(answer: &Sensitivity) -> Value {
     let design = match answer.way {
         Way::Walks(_) => "morris",
         Way::Blocks => "saltelli",
@@ -16,7 +16,7 @@ pub fn object(answer: &Sensitivity) -> String {
     };
     let findings: Vec<Value> = answer.findings.iter().map(|finding| one(answer, finding)).collect();
     let left_out: Vec<Value> = answer.left_out.iter().map(|(metric, why)| json!({ "metric": metric, "why": why })).collect();
-    let object = json!({
+    json!({
         "design": design,
         "command": answer.swept.manifest.command,
         "seed": in_json(answer.swept.manifest.seed),
@@ -25,8 +25,7 @@ pub fn object(answer: &Sensitivity) -> String {
         "runs_failed": answer.swept.manifest.runs.failed(),
         "answers": findings,
         "left_out": left_out,
-    });
-    format!("{object}\n")
+    })
 }
 
 fn one(answer: &Sensitivity, finding: &Dependence) -> Value {

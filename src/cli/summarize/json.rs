@@ -6,8 +6,8 @@ use crate::cli::words::{numbers, of_pairs, with};
 use crate::tables::Answer;
 use serde_json::{Map, Value, json};
 
-/// The object, with a line end.
-pub fn of(report: &Report) -> String {
+/// The object.
+pub fn of(report: &Report) -> Value {
     let (tables, settings) = (report.tables, report.settings);
     let axes = |setting: usize| -> Map<String, Value> {
         let pairs = settings.by.iter().zip(&settings.cells[setting]);
@@ -20,7 +20,7 @@ pub fn of(report: &Report) -> String {
     let all: Vec<Value> =
         (0..settings.len()).map(|setting| json!({ "axes": axes(setting), "metrics": metrics(setting) })).collect();
     let warning = |answer: &&Answer| words::found(report, answer, warning);
-    let object = json!({
+    json!({
         "name": tables.about.name,
         "runs": tables.n_rows(),
         "runs_failed": tables.failed,
@@ -29,8 +29,7 @@ pub fn of(report: &Report) -> String {
         "zone": report.question.zone,
         "warnings": report.answers.iter().filter_map(warning).collect::<Vec<String>>(),
         "settings": all,
-    });
-    format!("{object}\n")
+    })
 }
 
 fn of_setting(answer: &Answer, setting: usize) -> Value {

@@ -3,13 +3,14 @@
 mod json;
 mod words;
 
-use super::Failure;
 use super::results::{self, axes};
+use super::{Failure, Output, talk};
 use crate::export::answers;
 use crate::folder::{CONTRASTS, SETTINGS, SUMMARY};
 use crate::scenario::{Scale, quantity};
 use crate::tables::{Answer, Question, Settings, Tables, answer};
 use std::path::PathBuf;
+use std::process::ExitCode;
 
 const EXAMPLES: &str = "\
 Examples:
@@ -91,6 +92,11 @@ struct Report<'t> {
     answers: Vec<&'t Answer>,
 }
 
+/// Prints what [`summed`] gives, and fails as that does.
+pub fn run(args: &Args) -> Result<ExitCode, Failure> {
+    talk::print(&summed(args)?)
+}
+
 /// Sums them up, leaves tables in the folder, and gives what there is to tell.
 ///
 /// # Errors
@@ -117,7 +123,7 @@ pub fn summed(args: &Args) -> Result<String, Failure> {
     let of = |metric: &usize| answered.iter().find(|answer| answer.metric == *metric);
     let answers = told.iter().filter_map(of).collect();
     let report = Report { tables: &tables, settings: &settings, question, chosen: chosen.is_some(), answers };
-    let text = if args.json { json::of(&report) } else { words::of(&report) };
+    let text = Output::of(args.json, || words::of(&report), || json::of(&report)).text;
     if writes {
         let files = [
             (SETTINGS, answers::settings(&tables, &settings, &answered)),

@@ -2,7 +2,7 @@
 
 use super::words::settings;
 use crate::cli::figures::aligned;
-use crate::cli::{Failure, talk};
+use crate::cli::{Failure, Output};
 use crate::experiment::sweep::{ENOUGH, Probe, probe};
 use crate::plan::Plan;
 use crate::scenario::in_bytes;
@@ -18,14 +18,11 @@ const LISTED: usize = 20;
 /// When standard output does not take it.
 pub fn tell(plan: &Plan, threads: usize, as_json: bool) -> Result<ExitCode, Failure> {
     let probe = probe(plan, threads);
-    if as_json {
-        let Probe { runs, seconds, cut, bytes, .. } = probe;
-        let points = plan.points.len();
-        let object =
-            json!({ "experiment": plan.name, "points": points, "runs": runs, "seconds": seconds, "longer": cut, "bytes": bytes });
-        return talk::print(&format!("{object}\n"));
-    }
-    talk::print(&in_words(plan, threads, &probe))
+    let Probe { runs, seconds, cut, bytes, .. } = probe;
+    let points = plan.points.len();
+    let object =
+        json!({ "experiment": plan.name, "points": points, "runs": runs, "seconds": seconds, "longer": cut, "bytes": bytes });
+    Output::of(as_json, || in_words(plan, threads, &probe), || object).print()
 }
 
 fn in_words(plan: &Plan, threads: usize, probe: &Probe) -> String {

@@ -59,7 +59,7 @@ pub fn tell(
     };
     let over_time = (!plan.dated.is_empty() && told.settings.len() <= PANELS).then_some(Kind::Time);
     for kind in picture.into_iter().chain(over_time).filter(|_| cfg!(feature = "plots")) {
-        plot::plot(&usual(["--kind", kind.word()], folder)).map(drop).or_else(only_said)?;
+        plot::run(&usual(["--kind", kind.word()], folder)).map(drop).or_else(only_said)?;
     }
     let mut texts = Vec::new();
     for answer in answers {

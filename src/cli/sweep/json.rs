@@ -6,8 +6,8 @@ use crate::plan::Plan;
 use crate::runs::MODEL_VERSION;
 use serde::Serialize;
 
-/// The object, with a line end.
-pub fn object(plan: &Plan, finished: &SweepResults) -> String {
+/// The object.
+pub fn object(plan: &Plan, finished: &SweepResults) -> impl Serialize {
     let answers = finished.told.iter().flat_map(|told| plan.points.iter().zip(&told.points));
     let points = answers.map(|(point, answers)| Point {
         point: &point.id,
@@ -16,7 +16,7 @@ pub fn object(plan: &Plan, finished: &SweepResults) -> String {
             plan.columns.iter().zip(answers).map(|(column, answer)| (&column.id, numbers(answer.summary.as_ref())))
         }),
     });
-    let object = SweepJson {
+    SweepJson {
         experiment: &plan.name,
         scenario: &plan.base.name,
         seed: in_json(plan.base.seed),
@@ -24,8 +24,7 @@ pub fn object(plan: &Plan, finished: &SweepResults) -> String {
         runs: finished.runs.total(),
         runs_failed: finished.runs.failed(),
         points: points.collect(),
-    };
-    serde_json::to_string(&object).expect("numbers and names are JSON") + "\n"
+    }
 }
 
 /// What TOML says in one word JSON can say too; a date is a text.

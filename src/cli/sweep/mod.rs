@@ -48,7 +48,7 @@ mod words;
 use super::conducting::{self, STOP, WorkArgs};
 use super::line::Line;
 use super::progress::Bar;
-use super::{EXIT_CODES, Failure, talk};
+use super::{EXIT_CODES, Failure, Output, talk};
 use crate::experiment::sweep::{self, SweepRequest, SweepResults};
 use crate::experiment::{Conclusion, How};
 use crate::folder::{Mode, SHARDS};
@@ -202,7 +202,7 @@ pub fn conduct(request: &SweepRequest, json: bool, again: &str) -> Result<ExitCo
         // What a part holds is told by `merge`.
         None => String::new(),
     };
-    talk::print(&if json { json::object(request.plan, &finished) } else { in_words })?;
+    Output::of(json, || in_words, || json::object(request.plan, &finished)).print()?;
     let undrawn = finished.told.as_mut().and_then(|told| told.undrawn.take());
     let code = conducting::complete(request.how.out, already, &finished.runs, undrawn)?;
     if request.shard.is_some() {

@@ -6,8 +6,8 @@ use crate::experiment::tornado::{Outcome, Swing, SwingEnd};
 use crate::runs::MODEL_VERSION;
 use serde_json::{Value, json};
 
-/// The whole as one JSON object, with a line end.
-pub fn object(report: &Report) -> String {
+/// The whole as one JSON object.
+pub fn object(report: &Report) -> Value {
     let path = |&idx: &usize| report.assumptions[idx].path.clone();
     let end = |end: &SwingEnd| {
         let (low, high) = end.paired.interval.map(|interval| (interval.low, interval.high)).unzip();
@@ -23,7 +23,7 @@ pub fn object(report: &Report) -> String {
         let bars: Vec<Value> = outcome.bars.iter().map(bar).collect();
         json!({ "metric": outcome.metric.id, "as_it_is": outcome.base, "text": words::sentence(report, outcome).trim_end(), "inputs": bars })
     };
-    let object = json!({
+    json!({
         "scenario": report.scenario.name,
         "seed": in_json(report.scenario.seed),
         "replicates": report.replicates,
@@ -32,6 +32,5 @@ pub fn object(report: &Report) -> String {
         "answers": report.found.outcomes.iter().map(outcome).collect::<Vec<Value>>(),
         "idle": report.found.idle.iter().map(path).collect::<Vec<String>>(),
         "fixed": report.found.fixed.iter().map(path).collect::<Vec<String>>(),
-    });
-    format!("{object}\n")
+    })
 }

@@ -7,7 +7,7 @@ mod words;
 use super::Args;
 use crate::cli::line::Line;
 use crate::cli::progress::over_versions;
-use crate::cli::{Failure, conducting, results, scenario, talk};
+use crate::cli::{Failure, Output, conducting, scenario};
 use crate::experiment::estimates;
 use crate::experiment::tornado::{Tornado, TornadoRequest, tornado};
 use crate::folder::{SENSITIVITY, WRITTEN};
@@ -51,13 +51,10 @@ pub fn of_scenario(args: &Args) -> Result<ExitCode, Failure> {
     let found = over_versions(|seen| tornado(&request, &conducting::STOP, seen))?.ok_or_else(conducting::gone)?;
     let again = line(args, &scenario, replicates);
     let report = Report { scenario: &scenario, assumptions: &assumptions, replicates, found, again };
-    talk::print(&if args.json { json::object(&report) } else { words::in_words(&report, args.all) })?;
-    let mut files = vec![(SENSITIVITY.to_owned(), estimates::tornado(&report.found, report.assumptions))];
-    if cfg!(feature = "plots") {
-        files.extend(results::picture("plots/tornado", picture::of(&report).draw()));
-    }
-    results::replace(&out, &files)?;
-    talk::say(&format!("results: {}", out.join(SENSITIVITY).display()));
+    Output::of(args.json, || words::in_words(&report, args.all), || json::object(&report))
+        .file(SENSITIVITY, estimates::tornado(&report.found, report.assumptions))
+        .picture("tornado", picture::of(&report))
+        .deliver(&out, &out.join(SENSITIVITY))?;
     Ok(ExitCode::from(if report.found.failed > 0 { 3 } else { 0 }))
 }
 
