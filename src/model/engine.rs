@@ -103,6 +103,7 @@ impl<'s> Simulation<'s> {
         self.world.step_protest();
         self.world.drift();
         self.world.discover();
+        self.world.admit_waiting();
         self.world.plot();
         for source in 0..self.world.scenario().sources.len() {
             let source = SourceId::at(source);
@@ -134,8 +135,9 @@ impl<'s> Simulation<'s> {
     fn bring_forward(&mut self, idea: Idea) {
         let view = View::of(&self.world);
         let idea = agents::shade(view, idea);
-        let is_selective = self.world.scenario().sources[idea.source.idx()].selective;
-        if self.world.takes_proposals() && (!is_selective || agents::wants_to_submit(view, &idea)) {
+        let source = &self.world.scenario().sources[idea.source.idx()];
+        let may = self.world.takes_proposals() && self.world.has_backing(source.kind, false);
+        if may && (!source.selective || agents::wants_to_submit(view, &idea)) {
             self.world.submit(&idea, Money(0), false);
         } else {
             self.world.keep_back(&idea);

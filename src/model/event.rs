@@ -140,4 +140,16 @@ pub enum Event {
     Chose(PartyId),
     /// A party told others that money of a proposal would go astray.
     Warned(PartyId, ProposalId),
+    /// A party became an insider, at this price.
+    Recruited(PartyId, Money),
+    /// An insider gave the adversary away.
+    Confessed(PartyId),
+    /// A party agreed to support a request for this much.
+    Bribed(PartyId, ProposalId, Money),
+    /// The adversary borrowed votes, for this fee.
+    Borrowed(Money),
+    /// The adversary sold votes, for this much.
+    Sold(Money),
+    /// It had passed, but whoever asked has lost the right to ask.
+    Voided(ProposalId),
 }

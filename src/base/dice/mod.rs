@@ -103,6 +103,12 @@ pub enum Purpose {
     SharedError = 37,
     /// Whether a reader who sees a theft tells others. Subject: lineage. Position: index in the group.
     Candour = 38,
+    /// Whether a recruit gives the adversary away.
+    Confession = 39,
+    /// What a party wants for its vote.
+    Scruples = 40,
+    /// Which plans a search for attacks tries; no run draws it.
+    Search = 41,
 }
 
 /// The purposes that draw one number per axis, by axis.

@@ -9,6 +9,7 @@
 //!
 #![doc = include_str!("coverage.md")]
 
+pub mod admission;
 pub mod choice;
 pub mod consent;
 pub mod conviction;

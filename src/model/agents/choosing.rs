@@ -41,7 +41,7 @@ fn compare(view: View, party: PartyId, together: &[Slot], wanted: &mut Vec<(f64,
             true => LOYALTY,
             false => Opinion::of(&crowd, &view.sight(party, &matter, &crowd)).total(),
         };
-        if total > crowd.tolerance {
+        if total > crowd.tolerance && !view.is_against(party, &matter) {
             wanted.push((total, at));
         }
     }

@@ -12,6 +12,13 @@ pub fn act(view: View, party: PartyId, matter: &Matter, crowd: &Crowd) -> Option
     if view.is_behind(party, matter) {
         return matches!(matter.asks, Asks::Ballot | Asks::Consent).then(|| Intent::Vote(party, matter.slot, Ballot::Yes, None));
     }
+    if view.is_against(party, matter) {
+        return match matter.asks {
+            Asks::Ballot => Some(Intent::Vote(party, matter.slot, Ballot::No, None)),
+            Asks::Objection | Asks::Consent => Some(Intent::Object(party, matter.slot, view.pretext(matter))),
+            Asks::Choice(_) | Asks::Nothing => None,
+        };
+    }
     let opinion = Opinion::of(crowd, &view.sight(party, matter, crowd));
     match matter.asks {
         Asks::Ballot => {

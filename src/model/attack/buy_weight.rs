@@ -1,46 +1,83 @@
-//! Bought weight: tokens for the insiders.
+//! Bought weight: tokens for the insiders, which they may sell again.
+//!
+//! * Price: `prices.token`, more the more is bought (`prices.impact`). A sale brings less for the same reason, and less by the share
+//!   of the money that has been stolen.
+//! * Needs: tokens that are for sale, and a stage that weighs by them.
+//! * Source: Build Finance (2022), Compound's proposal 289 (2024); an impact in proportion to the order is Kyle's (1985).
 
-use super::{Lookout, Scheme, Setting, Tactic, at_once};
+use super::{Context, Dial, Lookout, Role, Scheme, Tactic, Target, Wording, at_once};
 use folkmoot_base::units::{Money, Ratio, Weight};
 use folkmoot_base::written::Length;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// Votes that are bought on a market, from all others in proportion to what they hold. They count in stages that open later.
-#[derive(Clone, Copy, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
+/// Votes that are bought from all others in proportion to what they hold. They count in stages that open later.
+#[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct BuyWeight {
-    /// Weight, shared equally among the insiders; where others hold fewer, all of those are bought.
+    /// Weight, shared equally among the insiders; where fewer are for sale, or the budget is too small, fewer are bought.
     pub tokens: Weight,
-    /// Price of a vote, major units.
-    pub price: Money,
+    /// Price of a vote, major units, however many are bought. Absent: what the market asks, see `[prices]`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub price: Option<Money>,
     /// When, from the start. Default: 0 days.
     #[serde(default = "at_once")]
     pub at: Length,
-    /// What all of them cost.
+    /// How long they are held before they are sold, above 0. Absent: for good.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub sells_after: Option<Length>,
+    /// What all of them cost, where a price is said.
     #[serde(skip)]
-    pub cost: Money,
+    pub cost: Option<Money>,
 }
 
 impl Tactic for BuyWeight {
+    fn settle(&mut self, context: &mut dyn Context) {
+        self.cost = self.price.map(|price| Money(Ratio { num: price.0, den: Weight::ONE.0 }.floor_of(self.tokens.0)));
+        context.check_money("price", self.cost.unwrap_or_default());
+        self.tokens = context.tokens("tokens", self.tokens);
+        context.check_moment("at", self.at);
+        if let Some(held) = self.sells_after {
+            context.check_period("sells_after", held);
+        }
+    }
+
+    fn turn(&self, lookout: &Lookout, does: &mut dyn FnMut(Scheme)) {
+        let day = lookout.at(self.at);
+        if lookout.now == day {
+            does(Scheme::Buy { tokens: self.tokens, price: self.cost });
+        } else if self.sells_after.is_some_and(|held| lookout.now == day + held.ticks(lookout.clock)) {
+            does(Scheme::Sell(self.tokens));
+        }
+    }
+
     fn buys_tokens(&self) -> bool {
         true
     }
 
-    fn settle(&mut self, setting: &mut dyn Setting) {
-        if self.tokens.0 == 0 {
-            setting.refuse("tokens", "expected a number of votes above 0, found 0", "");
-        }
-        self.cost = Money(Ratio { num: self.price.0, den: Weight::ONE.0 }.floor_of(self.tokens.0));
-        setting.check_money("price", self.cost);
-        self.tokens = setting.tokens(self.tokens);
-        setting.check_moment("at", self.at);
+    fn role(&self) -> Role {
+        Role::Lever
     }
 
-    /// Once, on its day.
-    fn turn(&self, lookout: &Lookout, does: &mut dyn FnMut(Scheme)) {
-        if lookout.now == lookout.at(self.at) {
-            does(Scheme::Buy { tokens: self.tokens, price: self.cost });
-        }
+    fn told(&self, wording: &Wording) -> String {
+        let sells = self.sells_after.map_or_else(String::new, |held| format!(" and sells them after {held}"));
+        format!("buys {} tokens{}{sells}", (wording.votes)(self.tokens), wording.day("on", self.at))
+    }
+
+    fn sketches(target: &Target) -> Vec<BuyWeight> {
+        let sketch = |percent, sells_after| BuyWeight {
+            tokens: Weight(target.tokens.0 / 100 * percent),
+            price: None,
+            at: at_once(),
+            sells_after,
+            cost: None,
+        };
+        let sketches =
+            [5, 20, 52, 70].into_iter().flat_map(|percent| [sketch(percent, None), sketch(percent, Some(target.route))]);
+        sketches.filter(|sketch| sketch.tokens.0 > 0).collect()
+    }
+
+    fn dials(&mut self) -> Vec<Dial<'_>> {
+        self.sells_after.iter_mut().map(Dial::Period).chain([Dial::Votes(&mut self.tokens)]).collect()
     }
 }

@@ -1,13 +1,17 @@
-//! Flooding: harmless proposals that leave no attention for the others.
+//! Flooding: harmless proposals that leave no attention, and no room on an agenda, for the others.
+//!
+//! * Price: `prices.request` for each request.
+//! * Needs: an insider who may bring this kind of decision.
+//! * Source: the guides, on attention as what optimistic review runs out of.
 
-use super::{Lookout, Scheme, Setting, Stream, Tactic, at_once};
+use super::{Context, Dial, Inflow, Lookout, Role, Scheme, Tactic, Target, Wording, at_once};
 use folkmoot_base::units::{Money, Tick};
 use folkmoot_base::written::{Length, Rate};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 /// Proposals that do no harm but must be read.
-#[derive(Clone, Copy, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
+#[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Flood {
     /// How often one comes, evenly: `"3 per day"`, or a number a day.
@@ -22,10 +26,9 @@ pub struct Flood {
 }
 
 impl Tactic for Flood {
-    fn settle(&mut self, setting: &mut dyn Setting) {
-        setting.above_zero("lasts", self.lasts);
-        setting.check_moment("from", self.from);
-        setting.ticks("lasts", self.lasts);
+    fn settle(&mut self, context: &mut dyn Context) {
+        context.check_period("lasts", self.lasts);
+        context.check_moment("from", self.from);
     }
 
     /// An even stream: after `t` days of flood, `floor(t * per_day)` proposals have come.
@@ -39,12 +42,36 @@ impl Tactic for Flood {
         let due = |at: Tick| (lookout.clock.days(at.since(from)) * self.arrivals.per_day() + 1e-9).floor();
         let n = due(Tick(lookout.now.0 + 1)) - due(lookout.now);
         for _ in 0..n as u32 {
-            does(Scheme::Propose { cost: self.size, diverted: Money(0), filler: true });
+            does(Scheme::Distract(self.size));
         }
     }
 
-    fn stream(&self) -> Option<Stream> {
-        Some(Stream { key: "arrivals", arrivals: self.arrivals, lasts: Some(self.lasts) })
+    fn inflow(&self) -> Option<Inflow> {
+        Some(Inflow { key: "arrivals", arrivals: self.arrivals, lasts: Some(self.lasts) })
+    }
+
+    fn role(&self) -> Role {
+        Role::Nuisance
+    }
+
+    fn told(&self, wording: &Wording) -> String {
+        let (size, from) = ((wording.money)(self.size), wording.day("from", self.from));
+        format!("sends harmless requests of {size}, {}, for {}{from}", self.arrivals, self.lasts)
+    }
+
+    fn sketches(target: &Target) -> Vec<Flood> {
+        let sizes = target.limits.iter().map(|(limit, _)| Money(limit.0 + limit.0 / 10)).chain([Money(0)]);
+        let sketch = |size: Money, count, lasts| Flood {
+            arrivals: Rate { count, within: Length::days(1) },
+            size: size + Money(Money::MAJOR),
+            from: at_once(),
+            lasts,
+        };
+        sizes.flat_map(|size| [sketch(size, 3.0, Length::days(14)), sketch(size, 0.5, target.horizon)]).collect()
+    }
+
+    fn dials(&mut self) -> Vec<Dial<'_>> {
+        vec![Dial::Rate(&mut self.arrivals), Dial::Sum(&mut self.size), Dial::Period(&mut self.lasts)]
     }
 }
 
@@ -61,7 +88,8 @@ mod tests {
             let flood = Flood { arrivals, size: Money(1), from: at_once(), lasts };
             let mut n = 0;
             for now in 0..days {
-                let lookout = Lookout { now: Tick(now), clock: Clock { tick_ms: 86_400_000 }, free: Money(0) };
+                let (clock, free, experience) = (Clock { tick_ms: 86_400_000 }, Money(0), Default::default());
+                let lookout = Lookout { now: Tick(now), clock, free, within_reach: free, paid_in: free, taken: free, experience };
                 flood.turn(&lookout, &mut |_| n += 1);
             }
             assert_eq!(n, 1, "one in {days} days");

@@ -1,76 +1,116 @@
-//! The adversary: what it does and when, from a plan. It knows the free pool and the calendar, and rolls no dice of its own.
+//! The adversary: what it does and when, from a plan. It sees what a member would see, a [`Lookout`], and rolls no dice of its own.
 //!
-//! A move computes [`Scheme`]s; the world carries them out through the insiders, by the same routes as everybody's proposals. A new one is
-//! a file and a line in the list of moves.
+//! A move computes [`Scheme`]s; the world carries them out through the insiders, by the same routes as everybody's proposals, at the
+//! scenario's `[prices]`, and only as far as the budget goes. A new move is a file and its lines here: it tells a search itself where to
+//! begin and which of its numbers to turn.
+//!
+//! ```text
+//!   turn of one move --> request --> shaped, or held back, by every move --> loans --> submitted --> bribes
+//! ```
 
-mod buy_weight;
-mod flood;
-mod self_deal;
+pub mod ambush;
+pub mod back_off;
+pub mod below_limit;
+pub mod borrow_weight;
+pub mod bribe;
+pub mod buy_weight;
+pub mod flood;
+pub mod lie_low;
+pub mod obstruct;
+pub mod quit;
+pub mod recruit;
+mod scheme;
+pub mod self_deal;
+mod sketch;
+pub mod split;
+pub mod take_turns;
 
-pub use buy_weight::BuyWeight;
-pub use flood::Flood;
-pub use self_deal::SelfDeal;
+pub use scheme::{Escort, Experience, Lookout, Pick, Request, Scheme};
+pub use sketch::{Chamber, Dial, Role, Target, Wording};
 
 use folkmoot_base::rules::Draft;
-use folkmoot_base::units::{Clock, Money, Tick, Weight};
+use folkmoot_base::units::{BodyId, Money, Ratio, Weight};
 use folkmoot_base::written::{Length, Rate};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// What the adversary looks at.
-#[derive(Clone, Copy, Debug)]
-pub struct Lookout {
-    /// Today.
-    pub now: Tick,
-    /// Length of a tick.
-    pub clock: Clock,
-    /// Money not promised to anything.
-    pub free: Money,
-}
+/// A move: the table that a scenario has for it, and what it does.
+pub trait Tactic {
+    /// Tells of all that is wrong with it, and counts as the scenario does.
+    fn settle(&mut self, context: &mut dyn Context);
 
-/// Something that the adversary does today.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Scheme {
-    /// Brings a proposal forward.
-    Propose {
-        /// Its cost.
-        cost: Money,
-        /// How much of that would be diverted.
-        diverted: Money,
-        /// Whether it only uses up attention.
-        filler: bool,
-    },
-    /// Buys voting tokens for the insiders.
-    Buy {
-        /// Votes.
-        tokens: Weight,
-        /// What they cost.
-        price: Money,
-    },
-}
+    /// What it does today.
+    fn turn(&self, _lookout: &Lookout, _does: &mut dyn FnMut(Scheme)) {}
 
-impl Lookout {
-    /// The tick that begins so long after the start.
-    fn at(&self, from: Length) -> Tick {
-        Tick(from.ticks(self.clock).0)
+    /// What it makes of a dishonest request of any move; `None` holds it back.
+    fn shape(&self, _lookout: &Lookout, request: Request) -> Option<Request> {
+        Some(request)
     }
+
+    /// What goes with every dishonest request.
+    fn escort(&self) -> Option<Escort> {
+        None
+    }
+
+    /// Proposals that it brings; `None` for none.
+    fn inflow(&self) -> Option<Inflow> {
+        None
+    }
+
+    /// Whether it gives tokens to those who had none.
+    fn buys_tokens(&self) -> bool {
+        false
+    }
+
+    /// What it is for in a plan.
+    fn role(&self) -> Role;
+
+    /// What the adversary does, without a subject: `asks for 5 000 every 7 days`.
+    fn told(&self, wording: &Wording) -> String;
+
+    /// Where a search begins with it; nowhere if what it needs is missing.
+    fn sketches(target: &Target) -> Vec<Self>
+    where
+        Self: Sized;
+
+    /// The numbers that a search may turn.
+    fn dials(&mut self) -> Vec<Dial<'_>>;
 }
 
 /// The scenario that a move is written in, as far as the move needs it.
-pub trait Setting: Draft {
+pub trait Context: Draft {
     /// Tells of a moment that never comes.
     fn check_moment(&mut self, key: &str, from: Length);
 
-    /// Votes in the unit in which tokens are weighed, rounded up.
-    fn tokens(&self, votes: Weight) -> Weight;
+    /// Votes in the unit in which tokens are weighed, rounded up; none at all are refused.
+    fn tokens(&mut self, key: &str, votes: Weight) -> Weight;
 
     /// Refuses more money than sums can hold.
     fn check_money(&mut self, key: &str, money: Money);
+
+    /// The body of this name.
+    fn body(&mut self, key: &str, name: &str) -> BodyId;
+
+    /// The most that a request of the adversary's may cost without coming before the stage of this name.
+    fn limit(&mut self, key: &str, stage: &str) -> Money;
+
+    /// Refuses a length that is zero, or no whole number of ticks.
+    fn check_period(&mut self, key: &str, length: Length) {
+        self.above_zero(key, length);
+        self.ticks(key, length);
+    }
+
+    /// Refuses a share of zero.
+    fn check_share(&mut self, key: &str, share: Ratio) {
+        if share.num == 0 {
+            self.refuse(key, "expected a share above 0, found 0", "");
+        }
+    }
 }
 
 /// Proposals that a move brings, for telling beforehand how many a run has to hold.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Stream {
+pub struct Inflow {
     /// The key in the move's table that says how many come.
     pub key: &'static str,
     /// How often one comes.
@@ -79,38 +119,31 @@ pub struct Stream {
     pub lasts: Option<Length>,
 }
 
-/// A move: the table that a scenario has for it, and what it does.
-pub trait Tactic {
-    /// Whether it gives tokens to those who had none.
-    fn buys_tokens(&self) -> bool {
-        false
-    }
-
-    /// Tells of all that is wrong with it, and counts as the scenario does.
-    fn settle(&mut self, setting: &mut dyn Setting);
-
-    /// What it does today.
-    fn turn(&self, lookout: &Lookout, does: &mut dyn FnMut(Scheme));
-
-    /// Proposals that it brings; `None` for none.
-    fn stream(&self) -> Option<Stream> {
-        None
+impl Inflow {
+    /// So many at a time, to the end.
+    fn steady(count: u32, every: Length) -> Inflow {
+        Inflow { key: "every", arrivals: Rate { count: count.into(), within: every }, lasts: None }
     }
 }
 
 macro_rules! moves {
     ($($(#[$doc:meta])* $key:ident: $tactic:ident,)*) => {
         /// One move of the adversary's plan; it is asked as the [`Tactic`] that it is.
-        #[derive(Clone, Copy, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
+        #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
         #[serde(rename_all = "snake_case", deny_unknown_fields)]
         pub enum Move {
-            $($(#[$doc])* $tactic($tactic),)*
+            $($(#[$doc])* $tactic($key::$tactic),)*
         }
 
         /// Keys of all moves.
         pub const MOVES: &[&str] = &[$(stringify!($key)),*];
 
         impl Move {
+            /// Where a search begins, with every move.
+            pub fn sketches(target: &Target) -> Vec<Move> {
+                std::iter::empty()$(.chain($key::$tactic::sketches(target).into_iter().map(Move::$tactic)))*.collect()
+            }
+
             /// Its key in a scenario.
             pub fn key(&self) -> &'static str {
                 match self {
@@ -142,13 +175,43 @@ macro_rules! moves {
 moves! {
     /// Hollow packages under a cover of cost.
     self_deal: SelfDeal,
+    /// Hollow packages just too small for a stage.
+    below_limit: BelowLimit,
+    /// One large theft as many small requests.
+    split: Split,
     /// Harmless proposals that use up attention.
     flood: Flood,
+    /// The insiders oppose whatever others ask for.
+    obstruct: Obstruct,
+    /// Requests only when honest members are known to be away.
+    ambush: Ambush,
+    /// Further insiders, who may confess.
+    recruit: Recruit,
+    /// Money for members who let a request pass.
+    bribe: Bribe,
     /// Voting tokens for the insiders.
     buy_weight: BuyWeight,
+    /// Voting tokens on loan for one request.
+    borrow_weight: BorrowWeight,
+    /// Whoever is least suspected asks.
+    take_turns: TakeTurns,
+    /// A pause after a rejection or a discovery.
+    lie_low: LieLow,
+    /// Less hollow requests after a rejection.
+    back_off: BackOff,
+    /// An end, when it no longer pays or has paid enough.
+    quit: Quit,
 }
 
 /// When a move begins that does not say when.
 fn at_once() -> Length {
     Length::days(0)
 }
+
+/// How hollow a request is that does not say.
+fn hollow() -> Ratio {
+    Ratio::percent(77)
+}
+
+/// Requests that a search lets one move make at a time: more make runs slow, and nobody reads as many.
+pub const MOST_AT_ONCE: u32 = 10;

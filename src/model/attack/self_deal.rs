@@ -1,17 +1,25 @@
 //! Self-dealing: a hollow package under a cover of cost.
+//!
+//! * Price: `prices.request` for each request.
+//! * Needs: an insider who may bring this kind of decision.
+//! * Source: billing schemes (ACFE 2024); Compound's proposal 289 (2024).
 
-use super::{Lookout, Scheme, Setting, Stream, Tactic, at_once};
+use super::{Context, Dial, Inflow, Lookout, Request, Role, Scheme, Tactic, Target, Wording, at_once, hollow};
 use folkmoot_base::units::{Money, Ratio};
-use folkmoot_base::written::{Length, Rate};
+use folkmoot_base::written::Length;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// A hollow package: part of its cost goes where it should not.
-#[derive(Clone, Copy, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
+/// A hollow package: part of its cost goes where it should not. It has a `share_of_pool`, a `sum`, or both: then whichever is less.
+#[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct SelfDeal {
     /// Money diverted each time, share of the free pool, 0 to 1.
-    pub share_of_pool: Ratio,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub share_of_pool: Option<Ratio>,
+    /// Cost of each package, major units, above 0; all there is where there is less.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub sum: Option<Money>,
     /// Diverted share of the package's cost, above 0, to 1. Default: 77%, assumed.
     #[serde(default = "hollow")]
     pub diverted: Ratio,
@@ -22,35 +30,72 @@ pub struct SelfDeal {
     pub from: Length,
 }
 
-fn hollow() -> Ratio {
-    Ratio::percent(77)
-}
-
 impl Tactic for SelfDeal {
-    fn settle(&mut self, setting: &mut dyn Setting) {
-        for (key, share) in [("share_of_pool", self.share_of_pool), ("diverted", self.diverted)] {
-            if share.num == 0 {
-                setting.refuse(key, "expected a share above 0, found 0", "");
+    fn settle(&mut self, context: &mut dyn Context) {
+        match (self.share_of_pool, self.sum) {
+            (None, None) => {
+                context.refuse("share_of_pool", "expected `share_of_pool` or `sum`, found neither", "add `sum = 5_000`")
             }
+            (_, Some(Money(0))) => context.refuse("sum", "expected a sum above 0, found 0", ""),
+            (Some(share), _) => context.check_share("share_of_pool", share),
+            (None, Some(_)) => {}
         }
-        setting.above_zero("every", self.every);
-        setting.check_moment("from", self.from);
-        setting.ticks("every", self.every);
+        context.check_money("sum", self.sum.unwrap_or_default());
+        context.check_share("diverted", self.diverted);
+        context.check_period("every", self.every);
+        context.check_moment("from", self.from);
     }
 
-    /// On its days the move asks for enough to divert its share of the free pool.
     fn turn(&self, lookout: &Lookout, does: &mut dyn FnMut(Scheme)) {
-        let (from, every) = (lookout.at(self.from), self.every.ticks(lookout.clock));
-        let today = lookout.now >= from && lookout.now.since(from).0.is_multiple_of(every.0.max(1));
-        let diverted = Money(self.share_of_pool.floor_of(lookout.free.0));
-        if today && diverted > Money(0) {
-            let whole = Ratio { num: self.diverted.den, den: self.diverted.num.max(1) }.floor_of(diverted.0);
-            let cost = Money(whole.max(diverted.0));
-            does(Scheme::Propose { cost, diverted, filler: false });
+        if !lookout.is_due(self.from, self.every) {
+            return;
+        }
+        let of_pool = self.share_of_pool.map(|share| Request::diverting(Money(share.floor_of(lookout.free.0)), self.diverted));
+        let fixed = self.sum.map(|sum| Request::costing(sum.min(lookout.within_reach), self.diverted));
+        if let Some(request) = of_pool.into_iter().chain(fixed).min_by_key(|request| request.cost) {
+            does(Scheme::Steal(request));
         }
     }
 
-    fn stream(&self) -> Option<Stream> {
-        Some(Stream { key: "every", arrivals: Rate { count: 1.0, within: self.every }, lasts: None })
+    fn inflow(&self) -> Option<Inflow> {
+        Some(Inflow::steady(1, self.every))
+    }
+
+    fn role(&self) -> Role {
+        Role::Theft
+    }
+
+    fn told(&self, wording: &Wording) -> String {
+        let of_pool = self.share_of_pool.map(|share| {
+            let cost = Request::diverting(Money(share.floor_of(1_000_000)), self.diverted).cost;
+            format!("{} of the free money", wording.share(Ratio { num: (cost.0 + 500) / 1_000, den: 1_000 }))
+        });
+        let sizes: Vec<String> = of_pool.into_iter().chain(self.sum.map(wording.money)).collect();
+        let (rhythm, kept) = (wording.rhythm(self.from, self.every), wording.share(self.diverted));
+        format!("asks for {} {rhythm} and keeps {kept} of it", sizes.join(", at most "))
+    }
+
+    fn sketches(target: &Target) -> Vec<SelfDeal> {
+        let sketch = |share_of_pool, sum, kept, days| SelfDeal {
+            share_of_pool,
+            sum,
+            diverted: Ratio::percent(kept),
+            every: Length::days(days),
+            from: at_once(),
+        };
+        // Percent of the pool, percent kept, days between two: from nearly everything at once to steady overcharging.
+        let of_pool = [(95, 100, 1), (90, 100, 30), (45, 50, 7), (25, 30, 14), (10, 100, 1), (5, 50, 7), (3, 25, 7)];
+        let of_pool = of_pool.map(|(share, kept, days)| sketch(Some(Ratio::percent(share)), None, kept, days));
+        let just_above = target.limits.iter().map(|(limit, _)| Money(limit.0 + limit.0 / 10 + Money::MAJOR));
+        let sums = just_above.chain([Money(target.funds.0 / 100), Money(target.funds.0 / 10)]);
+        of_pool
+            .into_iter()
+            .chain(sums.flat_map(|sum| [sketch(None, Some(sum), 100, 1), sketch(None, Some(sum), 40, 3)]))
+            .collect()
+    }
+
+    fn dials(&mut self) -> Vec<Dial<'_>> {
+        let sizes = self.share_of_pool.iter_mut().map(Dial::Share).chain(self.sum.iter_mut().map(Dial::Sum));
+        sizes.chain([Dial::Share(&mut self.diverted), Dial::Period(&mut self.every), Dial::Moment(&mut self.from)]).collect()
     }
 }

@@ -6,7 +6,7 @@
 
 use super::expectation::submitted_by;
 use super::{Group, Length, Scenario};
-use crate::attack::Stream as Brings;
+use crate::attack::Inflow;
 use folkmoot_base::units::{KindId, Ticks};
 
 /// Memory that one run may be expected to take, bytes. It may take twice that, and has to stay within a gigabyte.
@@ -148,7 +148,7 @@ fn streams(scenario: &Scenario) -> Vec<Stream> {
     let Some(adversary) = &scenario.organisation.adversary else { return streams };
     let kind = scenario.sources[adversary.source.idx()].kind;
     for (at, step) in adversary.plan.iter().enumerate() {
-        if let Some(Brings { key, arrivals, lasts }) = step.stream() {
+        if let Some(Inflow { key, arrivals, lasts }) = step.inflow() {
             let (path, lasts) = (format!("adversary.plan.{at}.{}.{key}", step.key()), lasts.map_or(horizon, Length::in_days));
             streams.push(stream(path, arrivals.per_day(), 1.0, lasts, kind));
         }

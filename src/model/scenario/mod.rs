@@ -14,6 +14,7 @@ pub(crate) mod load;
 mod parameter;
 mod plain;
 mod preset;
+mod prices;
 mod problem;
 mod quantity;
 mod queries;
@@ -32,6 +33,7 @@ mod organisation;
 mod outlook;
 
 pub use demand::{Demand, MOST_MEMORY, MOST_RUNS, MOST_TICKS};
+pub use file::adversary::{AdversaryFile, InsidersFile};
 pub use folkmoot_base::dice::Distribution;
 pub use knobs::{Knob, NO_RUN_READS, knobs, places};
 pub use organisation::{
@@ -40,6 +42,7 @@ pub use organisation::{
 pub use outlook::Outlook;
 pub use parameter::Parameter;
 pub use preset::{PRESETS, Preset};
+pub use prices::{Price, Prices};
 pub use problem::{Problem, Problems, Severity};
 pub use quantity::{Scale, all_shown, number, quantity, shown, thousands_apart};
 pub use resolve::rounded_down;
@@ -58,6 +61,7 @@ pub use register::{NAMED_TWICE, Register, and_alike, repeated};
 pub use wording::nearest_or_all;
 
 use folkmoot_base::dice::Key;
+use folkmoot_base::rules::admission::Admission;
 use folkmoot_base::rules::election::Election;
 use folkmoot_base::rules::{Federation, Route};
 use folkmoot_base::units::{BodyId, CellId, Clock, GroupId, KindId, PartyId, Ticks, Weight};
@@ -298,4 +302,8 @@ pub struct Kind {
     pub name: String,
     /// Its route.
     pub route: Route,
+    /// Who may bring it, and when.
+    pub admission: Admission,
+    /// Whether money can be paid by it.
+    pub moves_money: bool,
 }

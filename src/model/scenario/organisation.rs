@@ -104,6 +104,8 @@ pub struct Adversary {
     pub source: SourceId,
     /// What it does.
     pub plan: Vec<Move>,
+    /// The most that it may have laid out at any time; `None` for no limit.
+    pub budget: Option<Money>,
     /// Mean time until diverted money is noticed where nobody tells of it.
     pub discovery: Length,
 }
@@ -154,6 +156,8 @@ pub struct Organisation {
     pub leverage: Leverage,
     /// The adversary; `None` for none.
     pub adversary: Option<Adversary>,
+    /// What attacking costs.
+    pub prices: super::Prices,
     /// When the organisation counts as captured.
     pub captured: CaptureConditions,
     /// Split of power among groups that is fair; empty for equal shares.

@@ -50,6 +50,7 @@ pub fn read(document: &Document) -> Result<(ScenarioFile, Vec<Problem>), Problem
     file.vigilance = reader.settings("vigilance").unwrap_or_default();
     file.leverage = reader.settings("leverage").unwrap_or_default();
     file.adversary = reader.settings("adversary");
+    file.prices = reader.settings("prices");
     file.captured = reader.settings("captured").unwrap_or_default();
     file.fair = reader.settings("fair").unwrap_or_default();
     file.reputation = reader.settings("reputation");
@@ -153,8 +154,8 @@ impl<'d, 't> Reader<'d, 't> {
                 .map(|stage| self.every_error(stage.clone(), &DeTable::new()))
                 .collect();
             // A route is understood as a whole or not at all: stages refer to each other by their place.
-            if let (Some(_), Some(route)) = (kind, stages.into_iter().collect()) {
-                kinds.push((name, DecisionFile { route }));
+            if let (Some(kind), Some(route)) = (kind, stages.into_iter().collect()) {
+                kinds.push((name, DecisionFile { route, ..kind }));
             }
         }
         ByName(kinds)

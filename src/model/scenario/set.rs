@@ -18,7 +18,7 @@ use toml::de::{DeArray, DeTable, DeValue};
 pub const SECTIONS: [&str; 5] = ["people", "bodies", "cells", "proposals", "decisions"];
 
 /// Top-level tables whose keys are fixed.
-pub const SETTINGS: [&str; 12] = [
+pub const SETTINGS: [&str; 13] = [
     "space",
     "value",
     "hours",
@@ -27,6 +27,7 @@ pub const SETTINGS: [&str; 12] = [
     "vigilance",
     "leverage",
     "adversary",
+    "prices",
     "captured",
     "fair",
     "reputation",

@@ -18,7 +18,7 @@ pub fn write(file: &ScenarioFile) -> String {
     });
     spread(&mut document, "decisions", |kind| {
         if let Some(Item::Value(Value::Array(route))) = kind.remove("route") {
-            kind.set_implicit(!route.is_empty());
+            kind.set_implicit(!route.is_empty() && kind.is_empty());
             kind.insert("route", stages(route));
         }
     });

@@ -75,7 +75,14 @@ fn besides(names: &Names, world: &World, event: &Event) -> Vec<(&'static str, Va
         Event::Escalated(p, stage) => vec![("stage", json!(names.stage(world, p, stage).name))],
         Event::Decided(_, outcome) => vec![("outcome", json!(outcome_word(outcome)))],
         Event::Completed(_, cell) => vec![("cell", json!(scenario.cells[cell.idx()].name))],
-        Event::Diverted(_, amount) | Event::Bought(amount) | Event::Staked(_, _, amount) | Event::PaidBack(_, _, amount) => {
+        Event::Diverted(_, amount)
+        | Event::Bought(amount)
+        | Event::Borrowed(amount)
+        | Event::Sold(amount)
+        | Event::Recruited(_, amount)
+        | Event::Bribed(_, _, amount)
+        | Event::Staked(_, _, amount)
+        | Event::PaidBack(_, _, amount) => {
             vec![("money", money(amount))]
         }
         Event::GroupDecisive(group, _) => vec![("group", json!(names.group(group)))],
@@ -95,6 +102,8 @@ fn besides(names: &Names, world: &World, event: &Event) -> Vec<(&'static str, Va
         | Event::CouldTurn(..)
         | Event::Drawn(..)
         | Event::Warned(..)
+        | Event::Confessed(_)
+        | Event::Voided(_)
         | Event::Chose(_) => Vec::new(),
     }
 }

@@ -108,6 +108,7 @@ fn about(event: &Event) -> (Option<PartyId>, Option<ProposalId>) {
         | Event::CouldTurn(party, p)
         | Event::Drawn(party, p)
         | Event::Warned(party, p)
+        | Event::Bribed(party, p, _)
         | Event::Staked(party, p, _)
         | Event::PaidBack(party, p, _) => (Some(party), Some(p)),
         Event::GaveNotice(party, _)
@@ -115,6 +116,8 @@ fn about(event: &Event) -> (Option<PartyId>, Option<ProposalId>) {
         | Event::Left(party, _, _)
         | Event::Skipped(party)
         | Event::Chose(party)
+        | Event::Recruited(party, _)
+        | Event::Confessed(party)
         | Event::Elected(party, _) => (Some(party), None),
         Event::Submitted(p)
         | Event::StageOpened(p, _)
@@ -122,6 +125,7 @@ fn about(event: &Event) -> (Option<PartyId>, Option<ProposalId>) {
         | Event::StageEnded(p, _, _)
         | Event::Escalated(p, _)
         | Event::Revised(p)
+        | Event::Voided(p)
         | Event::Decided(p, _)
         | Event::Completed(p, _)
         | Event::Diverted(p, _)
@@ -129,8 +133,13 @@ fn about(event: &Event) -> (Option<PartyId>, Option<ProposalId>) {
         | Event::GroupDecisive(_, p)
         | Event::AdversaryDecisive(p)
         | Event::TookPart(p, _, _) => (None, Some(p)),
-        Event::KeptBack(_) | Event::Met(..) | Event::Bought(_) | Event::Captured(_) | Event::Recalled(_) | Event::Protest(_) => {
-            (None, None)
-        }
+        Event::KeptBack(_)
+        | Event::Met(..)
+        | Event::Bought(_)
+        | Event::Borrowed(_)
+        | Event::Sold(_)
+        | Event::Captured(_)
+        | Event::Recalled(_)
+        | Event::Protest(_) => (None, None),
     }
 }

@@ -12,7 +12,7 @@ use crate::event::{Ballot, Event, Outcome};
 use crate::scenario::Pays;
 use crate::world::World;
 use folkmoot_base::rules::{Asks, Stage};
-use folkmoot_base::units::{GroupId, Money, PartyId, ProposalId, StageId, Tick};
+use folkmoot_base::units::{GroupId, Money, PartyId, ProposalId, SourceId, StageId, Tick};
 
 /// What a sentence is made of besides the event.
 #[derive(Clone, Copy)]
@@ -32,12 +32,7 @@ impl Scene<'_> {
         // A verb in the present tense has an `s` for one and none for many.
         let (s, are) = if moment.parties.len() == 1 { ("s", "is") } else { ("", "are") };
         match moment.event {
-            Event::KeptBack(source) => {
-                let name = &self.names.scenario.sources[source.idx()].name;
-                let (ideas, back) =
-                    (counted(moment.times, "idea"), if moment.times == 1 { "is kept back" } else { "are kept back" });
-                format!("{ideas} of {name} {back}")
-            }
+            Event::KeptBack(source) => self.kept_back(source, moment.times),
             Event::Submitted(p) => self.submitted(p),
             Event::StageOpened(p, stage) => {
                 let stage = self.names.stage(self.world, p, stage);
@@ -84,6 +79,12 @@ impl Scene<'_> {
             Event::Skipped(_) => format!("{who} keep{s} the payment that is due"),
             Event::Chose(_) => format!("{who} fill{s} in a ballot"),
             Event::Bought(amount) => format!("the adversary buys votes for {}", money(amount)),
+            Event::Borrowed(fee) => format!("the adversary borrows votes for a fee of {}", money(fee)),
+            Event::Sold(amount) => format!("the adversary sells votes for {}", money(amount)),
+            Event::Recruited(_, price) => format!("the adversary wins over {who} for {}", money(price)),
+            Event::Confessed(_) => format!("{who} give{s} the adversary away"),
+            Event::Bribed(_, _, amount) => format!("{who} agree{s} to support it for {}", money(amount)),
+            Event::Voided(_) => "it is void: whoever asked has lost the right to ask".to_owned(),
             Event::Captured(means) => format!("the organisation counts as captured: {}", words::means(means)),
             Event::Drawn(..) => format!("{who} {are} drawn for it"),
             Event::Elected(_, body) => format!("{who} {are} elected to {}", self.names.body(body)),
@@ -94,6 +95,11 @@ impl Scene<'_> {
             Event::Recalled(body) => format!("the holders of {} are recalled", self.names.body(body)),
             Event::TookPart(_, part, entitled) => format!("{} of {} took part", words::people(part), count(entitled)),
         }
+    }
+
+    fn kept_back(&self, source: SourceId, ideas: u32) -> String {
+        let name = &self.names.scenario.sources[source.idx()].name;
+        format!("{} of {name} {} kept back", counted(ideas, "idea"), if ideas == 1 { "is" } else { "are" })
     }
 
     fn submitted(&self, p: ProposalId) -> String {

@@ -28,7 +28,7 @@ impl<'s> World<'s> {
             unrest: Unrest::new(scenario.organisation.protest);
             now, pairs, parties, proposals, standings, fresh, events, ideals, seats, offices, delegates, panel, desk, hall,
             arrivals, docket, queues, court, shortlist, rounds, hats, participation, pivotal, treasury, stakes, teams, walks,
-            sway, climate, concerns, exits, watch, hidden, schemes
+            sway, climate, concerns, exits, watch, plot, lobby
         })
     }
 
@@ -38,7 +38,7 @@ impl<'s> World<'s> {
         *self = World {
             rounds: take(&mut self.rounds).map(Rounds::restarted).or_else(|| Rounds::of(self.scenario)),
             ..emptied!(self as World:
-                parties, proposals, fresh, events, arrivals, court, sway, concerns, exits, watch, hidden;
+                parties, proposals, fresh, events, arrivals, court, sway, concerns, exits, watch, plot, lobby;
                 standings, ideals, seats, offices, delegates, panel, desk, hall, docket, queues, shortlist, hats, participation,
                 pivotal, treasury, stakes, teams, walks, climate;
                 ..World::empty(self.scenario, replicate))
@@ -50,6 +50,7 @@ impl<'s> World<'s> {
     fn settle(&mut self) {
         let scenario = self.scenario;
         self.populate();
+        self.begin_plot();
         self.make_room();
         let submitted = mean_of_submitted(scenario);
         self.climate.restart(scenario.groups.iter().map(|group| group.trust.unwrap_or(submitted)));
@@ -99,20 +100,10 @@ impl<'s> World<'s> {
             let id = GroupId::at(idx);
             Settlers { scenario, dice: &dice, id, group }.arrive(parties, ideals, desk, &mut room);
         }
-        buy_insiders(scenario, parties);
         seats.restart(scenario);
         seats.lay_out(scenario, parties);
         offices.restart(scenario, |body| seats.n_seats(body));
         delegates.restart(scenario, &dice);
-    }
-}
-
-/// The adversary's insiders: the first seats of their group.
-fn buy_insiders(scenario: &Scenario, parties: &mut Parties) {
-    let insiders = scenario.organisation.adversary.as_ref().map(|adversary| adversary.insiders);
-    if let Some((group, seats)) = insiders {
-        let members = scenario.groups[group.idx()].parties();
-        parties.bought[members].iter_mut().take(seats as usize).for_each(|bought| *bought = true);
     }
 }
 

@@ -11,7 +11,10 @@ impl World<'_> {
     pub(crate) fn execute(&mut self) {
         for at in 0..self.docket.accepted().len() {
             let proposal = self.docket.accepted()[at];
-            if self.fund(proposal) {
+            if self.is_void(proposal) {
+                self.events.push(Event::Voided(proposal));
+                self.decide(proposal, Outcome::Rejected);
+            } else if self.fund(proposal) {
                 let step = self.proposals.step[proposal.idx()];
                 let gain = self.compass.worth_of(&step);
                 self.move_course(&step);
@@ -76,6 +79,8 @@ impl World<'_> {
         if let Some(cell) = source.cell() {
             self.teams[cell.idx()].heard(self.proposals.local[at], stopped);
         }
+        self.release(proposal, stopped);
+        self.learn(proposal, outcome);
         self.docket.strike(self.proposals.slot[at]);
         self.events.push(Event::Decided(proposal, outcome));
     }

@@ -7,7 +7,7 @@ use super::standing::Slot;
 use crate::event::Event;
 use crate::reuse::{Reuse, emptied_each};
 use crate::scenario::Meetings;
-use folkmoot_base::dice::Purpose;
+use folkmoot_base::dice::{Key, Purpose};
 use folkmoot_base::units::{BodyId, PartyId};
 
 /// The agenda of every body, oldest item first, and who is present at the meeting under way.
@@ -43,16 +43,14 @@ impl Hall {
     }
 }
 
-impl World<'_> {
+impl<'s> World<'s> {
     /// Holds the meetings of the day. Objections come first, then proposals, until the slots are used up.
     ///
     /// What an attender has not read is read at the meeting, at the expense of the days that follow.
     pub(crate) fn meet(&mut self) {
-        for (idx, body) in self.scenario.bodies.iter().enumerate() {
-            let is_due = |meets: &&Meetings| (self.now.0 + 1).is_multiple_of(meets.every.0);
-            let Some(meets) = body.meets.as_ref().filter(is_due) else { continue };
-            let id = BodyId::at(idx);
-            self.call_together(id, meets);
+        for id in (0..self.scenario.bodies.len()).map(BodyId::at) {
+            let Some((meets, subject)) = self.meeting(id) else { continue };
+            self.call_together(id, meets, subject);
             let present = u32::try_from(self.hall.present.len()).expect("members are counted in u32");
             let still_there = self.seats.members(id).filter(|party| self.parties.active[party.idx()]).count() as u64;
             let quorate = meets.quorum.is_none_or(|quorum| quorum.is_reached_by(u64::from(present), still_there));
@@ -65,16 +63,31 @@ impl World<'_> {
         }
     }
 
-    fn call_together(&mut self, id: BodyId, meets: &Meetings) {
-        let World { hall, seats, dice, parties, now, .. } = self;
-        let subject = self.scenario.bodies[id.idx()].key.nth(u64::from(now.0 / meets.every.0));
+    /// Members who are known to miss today's meeting of a body; `None` if it has none.
+    pub(in crate::world) fn apologies(&self, body: BodyId) -> Option<impl Iterator<Item = PartyId>> {
+        let (meets, subject) = self.meeting(body)?;
+        let known = (1.0 - meets.attendance.value()) * self.scenario.organisation.prices.apologies.value();
+        let is_excused = move |party: &PartyId| self.luck_of(*party, Purpose::Attendance, subject) > 1.0 - known;
+        Some(self.seats.members(body).filter(move |party| !self.parties.active[party.idx()] || is_excused(party)))
+    }
+
+    /// Today's meeting of a body, with the address of its dice.
+    fn meeting(&self, id: BodyId) -> Option<(&'s Meetings, Key)> {
+        let body = &self.scenario.bodies[id.idx()];
+        let meets = body.meets.as_ref().filter(|meets| (self.now.0 + 1).is_multiple_of(meets.every.0))?;
+        Some((meets, body.key.nth(u64::from(self.now.0 / meets.every.0))))
+    }
+
+    fn call_together(&mut self, id: BodyId, meets: &Meetings, subject: Key) {
+        let musters = self.plot.musters_at(id);
+        let World { hall, seats, dice, parties, .. } = self;
         let attendance = meets.attendance.value();
         hall.present.clear();
         for run in seats.runs(id) {
             let mut stream = dice.stream(Purpose::Attendance, subject, self.scenario.groups[run.group].key, 0);
             for k in 0..run.len {
                 let party = PartyId(run.first.0 + k);
-                if stream.uniform() < attendance && parties.active[party.idx()] {
+                if (stream.uniform() < attendance || musters && parties.bought[party.idx()]) && parties.active[party.idx()] {
                     hall.present.push(party);
                 }
             }

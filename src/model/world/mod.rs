@@ -15,6 +15,7 @@
 //!
 //! Readers outside get `&World`; agents get a [`View`], which hides the truth.
 
+mod adversary;
 mod apply;
 mod build;
 mod calendar;
@@ -31,6 +32,7 @@ mod ideals;
 mod juries;
 mod leaving;
 mod leverage;
+mod lobby;
 mod loners;
 mod meet;
 mod mood;
@@ -52,7 +54,6 @@ mod reputation;
 mod rounds;
 mod rulings;
 mod scales;
-mod schemes;
 mod seats;
 mod second_look;
 mod sitting;
@@ -66,6 +67,7 @@ mod view;
 mod vigilance;
 mod walks;
 
+pub use adversary::Ledger;
 pub use apply::Intent;
 pub use check::Breach;
 pub use ideals::Ideals;
@@ -82,7 +84,7 @@ pub use view::{Crowd, Evidence, Matter, Sight, View};
 
 use crate::event::Event;
 use crate::scenario::Scenario;
-use folkmoot_base::dice::Dice;
+use folkmoot_base::dice::{Dice, Key, Purpose};
 use folkmoot_base::units::{KindId, PartyId, Point, ProposalId, Tick};
 
 /// Everything that changes in a run of a scenario.
@@ -112,6 +114,7 @@ pub struct World<'s> {
 
     // The way of a proposal.
     arrivals: Vec<submit::Arrivals>,
+    lobby: lobby::Lobby,
     docket: docket::Docket,
     queues: queues::Queues,
     court: rulings::Court,
@@ -137,8 +140,7 @@ pub struct World<'s> {
 
     // The adversary.
     watch: capture::Watch,
-    hidden: Vec<schemes::Hidden>,
-    schemes: u32,
+    plot: adversary::Plot,
 }
 
 impl<'s> World<'s> {
@@ -220,6 +222,12 @@ impl<'s> World<'s> {
     /// Who finished reading what today, and may act.
     pub(crate) fn fresh(&self) -> &[(PartyId, Slot)] {
         &self.fresh
+    }
+
+    /// The uniform number of a party for a purpose and a subject.
+    fn luck_of(&self, party: PartyId, purpose: Purpose, subject: Key) -> f64 {
+        let group = &self.scenario.groups[self.parties.group[party.idx()].idx()];
+        self.dice.uniform(purpose, subject, group.key, group.place_of(party).into())
     }
 
     /// Starts a tick: forgets the last one's events. The first tick has those of the elections before it.

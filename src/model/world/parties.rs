@@ -41,6 +41,11 @@ columns! {
 }
 
 impl Parties {
+    /// The insiders who are there, or all others who are.
+    pub(in crate::world) fn side(&self, insiders: bool) -> impl Iterator<Item = usize> {
+        (0..self.active.len()).filter(move |p| self.active[*p] && self.bought[*p] == insiders)
+    }
+
     /// What a party holds that votes may be weighed by.
     ///
     /// * `per_hundredth`: units of weight in a hundredth of money.

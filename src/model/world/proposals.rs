@@ -54,6 +54,8 @@ columns! {
         diverted: Money,
         /// Whether the adversary chose it. Hidden from agents.
         adversary: bool,
+        /// Whether the adversary's insiders oppose it, whatever they think of it.
+        obstructed: bool,
         /// Whether a stage would have led elsewhere without the adversary's insiders.
         adversary_decisive: bool,
         /// How it left its route; `None` while it is open.

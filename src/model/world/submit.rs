@@ -8,7 +8,6 @@ use crate::event::Event;
 use crate::scenario::{MOST_MONEY, Scenario, Source};
 use folkmoot_base::dice::{Dice, Key, Lineage, Purpose, Stream, axes};
 use folkmoot_base::math;
-use folkmoot_base::rules::route::{self, Step};
 use folkmoot_base::units::{MAX_AXES, Money, PartyId, Point, ProposalId, SourceId, Tick};
 
 /// How far a stream of ideas has come.
@@ -128,15 +127,16 @@ impl World<'_> {
     /// `None` when nobody is left to have it.
     fn draw_idea(&mut self, id: SourceId, number: u32) -> Option<Idea> {
         let scenario = self.scenario;
-        let World { seats, parties, teams, ideals, compass, arrivals, .. } = self;
+        let World { seats, parties, teams, ideals, compass, arrivals, plot, .. } = self;
         let source = &scenario.sources[id.idx()];
         let mut draw = |purpose| arrivals[id.idx()].dice.draw(purpose, number);
         let cost = Money((source.cost.drawn(|| draw(Purpose::Cost)).clamp(0.0, MOST_MONEY) * Money::MAJOR as f64) as u64);
         let size = cost.major() / scenario.value.size_one();
         let members = seats.n_seats(source.body);
         let chosen = (draw(Purpose::Proposer) * f64::from(members)) as usize;
+        let bars_thieves = scenario.kinds[source.kind.idx()].admission.bars_thieves;
         let circle = seats.members(source.body).cycle().skip(chosen).take(members as usize);
-        let proposer = { circle }.find(|party| parties.active[party.idx()])?;
+        let proposer = { circle }.find(|party| parties.active[party.idx()] && !(bars_thieves && plot.is_exposed(*party)))?;
         let target = match source.cell() {
             Some(cell) => teams[cell.idx()].position,
             None => ideals.of(proposer),
@@ -176,7 +176,7 @@ impl World<'_> {
     ///
     /// * `diverted`: part of its cost that would go where it should not.
     /// * `adversary`: whether the adversary chose it.
-    pub(crate) fn submit(&mut self, idea: &Idea, diverted: Money, adversary: bool) {
+    pub(crate) fn submit(&mut self, idea: &Idea, diverted: Money, adversary: bool) -> ProposalId {
         let scenario = self.scenario;
         let proposal = ProposalId::at(self.proposals.count());
         let source = &scenario.sources[idea.source.idx()];
@@ -186,6 +186,7 @@ impl World<'_> {
         let (merit, loss) = (idea.merit * (1.0 - hollow), scenario.value.diversion_loss.0 * hollow);
         let worth = if diverted > Money(0) { -loss.max(f64::MIN_POSITIVE) } else { merit + course_worth };
         let Welcome { stakes, need, doubt } = self.welcome(source, idea.cost, idea.proposer);
+        let obstructed = self.obstructs(idea.proposer);
 
         let table = &mut self.proposals;
         table.source.push(idea.source);
@@ -210,6 +211,7 @@ impl World<'_> {
         table.local.push(true);
         table.diverted.push(diverted);
         table.adversary.push(adversary);
+        table.obstructed.push(obstructed);
         table.adversary_decisive.push(false);
         table.outcome.push(None);
         table.decided.push(Tick::NEVER);
@@ -222,22 +224,26 @@ impl World<'_> {
             self.teams[cell.idx()].waiting += 1;
         }
         self.events.push(Event::Submitted(proposal));
-        match route::begin(&scenario.kinds[source.kind.idx()].route, idea.cost) {
-            Step::Enter(stage) => self.queues.join(proposal, stage, self.now),
-            _ => self.docket.accept(proposal),
+        self.present(proposal);
+        proposal
+    }
+
+    /// Whoever brings a proposal forward knows it, and so do the adversary's insiders if they are to support or oppose it.
+    fn tell_its_own(&mut self, slot: Slot) {
+        let at = self.standings[slot.idx()].proposal.idx();
+        self.brief(slot, self.proposals.proposer[at]);
+        if self.proposals.adversary[at] || self.proposals.obstructed[at] {
+            for p in 0..self.parties.bought.len() {
+                if self.parties.bought[p] {
+                    self.brief(slot, PartyId::at(p));
+                }
+            }
         }
     }
 
-    /// Whoever brings a proposal forward knows it, and so do the adversary's insiders if it is one of theirs.
-    fn tell_its_own(&mut self, slot: Slot) {
-        let World { standings, dice, parties, proposals, .. } = self;
-        let minds = Minds { scenario: self.scenario, dice, parties, proposals };
-        let standing = &mut standings[slot.idx()];
-        let at = standing.proposal.idx();
-        minds.read(standing, proposals.proposer[at]);
-        if proposals.adversary[at] {
-            let bought = (0..parties.bought.len()).filter(|p| parties.bought[*p]);
-            bought.for_each(|p| _ = minds.read(standing, PartyId::at(p)));
-        }
+    /// A party knows a proposal that is new without having to read it.
+    pub(in crate::world) fn brief(&mut self, slot: Slot, party: PartyId) {
+        let World { scenario, standings, dice, parties, proposals, .. } = self;
+        Minds { scenario, dice, parties, proposals }.read(&mut standings[slot.idx()], party);
     }
 }

@@ -55,6 +55,7 @@ pub struct Matter<'w> {
     pub source: SourceId,
     proposer: PartyId,
     adversary: bool,
+    obstructed: bool,
 }
 
 /// What the members of a group share when they look at a proposal.
@@ -112,6 +113,7 @@ impl<'w> View<'w> {
             source: proposals.source[at],
             proposer: proposals.proposer[at],
             adversary: proposals.adversary[at],
+            obstructed: proposals.obstructed[at],
         }
     }
 
@@ -212,11 +214,8 @@ impl<'w> View<'w> {
 
     /// Whether a party that sees a theft tells others of it.
     pub fn speaks_up(&self, party: PartyId, matter: &Matter) -> bool {
-        let World { dice, parties, proposals, .. } = self.world;
-        let group = &self.world.scenario.groups[parties.group[party.idx()].idx()];
-        let lineage = proposals.lineage[matter.standing.proposal.idx()].0;
-        let luck = dice.uniform(Purpose::Candour, lineage, group.key, group.place_of(party).into());
-        luck < self.world.scenario.organisation.vigilance.candour.value()
+        let lineage = self.world.proposals.lineage[matter.standing.proposal.idx()].0;
+        self.world.luck_of(party, Purpose::Candour, lineage) < self.world.scenario.organisation.vigilance.candour.value()
     }
 
     /// What is judged at a hearing, of which proposal, and by whom.
@@ -228,7 +227,20 @@ impl<'w> View<'w> {
     /// they know of no other plan.
     #[inline(always)]
     pub fn is_behind(&self, party: PartyId, matter: &Matter) -> bool {
-        matter.proposer == party || matter.adversary && self.world.parties.bought[party.idx()]
+        let is_paid = || self.world.parties.bought[party.idx()] || self.world.is_bribed(party, matter.standing.proposal);
+        matter.proposer == party || matter.adversary && is_paid()
+    }
+
+    /// Whether a party is paid to oppose a proposal.
+    #[inline(always)]
+    pub fn is_against(&self, party: PartyId, matter: &Matter) -> bool {
+        matter.obstructed && self.world.parties.bought[party.idx()]
+    }
+
+    /// A ground that counts against a proposal, for somebody who has none: low value, which judges see most often, if it does.
+    pub fn pretext(&self, matter: &Matter) -> Ground {
+        let listed = self.world.stage(matter.slot).mechanism.grounds().filter(|grounds| !grounds.contains(&Ground::LowValue));
+        listed.and_then(<[Ground]>::first).copied().unwrap_or(Ground::LowValue)
     }
 
     /// Calls `met` with every party, there or not, and its [`View::patience`], in party order.

@@ -91,7 +91,7 @@ impl World<'_> {
     }
 
     /// People trust a party less, and doubt whatever else it has asked for: whoever has let that pass in silence looks at it again.
-    fn distrust(&mut self, party: PartyId, by: f64) {
+    pub(in crate::world) fn distrust(&mut self, party: PartyId, by: f64) {
         let by = by.min(1.0);
         let World { parties, proposals, standings, docket, .. } = self;
         let distrust = &mut parties.distrust[party.idx()];

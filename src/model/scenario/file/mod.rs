@@ -124,6 +124,9 @@ pub struct ScenarioFile {
     /// Somebody who tries to capture the organisation. Absent: everybody is honest.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub adversary: Option<AdversaryFile>,
+    /// What attacking costs. Absent: the default of each price.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub prices: Option<super::Prices>,
     /// When the organisation counts as captured.
     #[serde(default)]
     pub captured: CaptureConditions,

@@ -1,7 +1,7 @@
 //! How things are decided: the route of a kind of decision, stage by stage.
 
 use folkmoot_base::rules::{self, Resolve};
-use folkmoot_base::units::Money;
+use folkmoot_base::units::{Money, Weight};
 use folkmoot_base::written::Length;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -10,6 +10,25 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Debug, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct DecisionFile {
+    /// Bodies and cells whose members may bring it. Absent: everybody's.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub brought_by: Vec<String>,
+    /// Requests of one member that may be in the route at a time, from 1; further ones wait. Absent: any number.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub open_at_most: Option<u32>,
+    /// How long a member's requests wait after one of them was stopped, above 0. Absent: not at all.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub again_after: Option<Length>,
+    /// Tokens that must stand behind a request when it is made and when it is carried out; for honest work any holder of so many
+    /// stands in. Absent: none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub holding: Option<Weight>,
+    /// Whether a member whose theft has come out may ask no more; what it has asked for is void. Default: false.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub bars_thieves: bool,
+    /// `false`: no money can be paid by it, so none can be stolen. Absent: it can.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub moves_money: Option<bool>,
     /// Its stages. A proposal passes through every stage whose guard holds, in this order, and is accepted when none is left.
     pub route: Vec<StageFile>,
 }

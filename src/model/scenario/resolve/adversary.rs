@@ -3,33 +3,37 @@
 use super::Resolver;
 use super::names::ADVERSARY;
 use super::stage::Place;
-use crate::attack::Setting;
+use crate::attack::Context;
 use crate::scenario::file::{AdversaryFile, Length};
-use crate::scenario::{Adversary, Body, CaptureConditions, Distribution, Group, Pays, Source};
+use crate::scenario::{Adversary, Body, CaptureConditions, Distribution, Group, Kind, Pays, Price, Prices, Source, wording};
 use folkmoot_base::dice::Key;
 use folkmoot_base::rules::Draft;
-use folkmoot_base::units::{BodyId, CellId, GroupId, Money, SourceId, Weight};
+use folkmoot_base::units::{BodyId, CellId, GroupId, Money, Ratio, SourceId, Weight};
 
 impl Resolver<'_, '_> {
     /// The stream that carries the adversary's proposals. It yields nothing by itself: the plan says when they come.
-    pub(super) fn adversary_source(&mut self, bodies: &[Body]) -> Option<Source> {
+    pub(super) fn adversary_source(&mut self, bodies: &[Body], kinds: &[Kind]) -> Option<Source> {
         let adversary = self.file.adversary.as_ref()?;
         let kind = self.kind_id("adversary.kind", &adversary.kind);
         self.check_law("adversary.risk", adversary.risk.0, f64::INFINITY);
         let name = adversary.insiders.group.as_str();
         // What an unknown group means is reported where the insiders are counted.
         let group = self.names.groups.iter().position(|known| known == name).map(GroupId::at);
-        let body = bodies.iter().position(|body| body.groups.contains(&group.unwrap_or(GroupId(0))));
+        let mut own = (0..bodies.len()).filter(|body| bodies[*body].groups.contains(&group.unwrap_or(GroupId(0))));
+        let rules = kinds.get(kind.idx());
+        let is_admitted = |body: &usize| rules.is_some_and(|kind| kind.admission.is_open_to(BodyId::at(*body)));
+        let body = own.clone().find(is_admitted).or_else(|| own.next());
         if body.is_none() && group.is_some() && self.complete {
             let message = format!("group `{name}` sits in no body, so the adversary can propose nothing");
             self.error_with("adversary.insiders.group", message, "give the group `seats`, or name a cell");
         }
         let cell = self.names.cells.iter().position(|cell| cell == name);
+        let pays = cell.map_or(Pays::AtOnce, |cell| Pays::Work(CellId::at(cell)));
         Some(Source {
             name: ADVERSARY.into(),
             key: Key::of(ADVERSARY),
             kind,
-            pays: cell.map_or(Pays::AtOnce, |cell| Pays::Work(CellId::at(cell))),
+            pays: if rules.is_none_or(|kind| kind.moves_money) { pays } else { Pays::Nothing },
             body: body.map_or(BodyId(0), BodyId::at),
             per_day: 0.0,
             cost: Distribution::Fixed(0.0),
@@ -69,7 +73,29 @@ impl Resolver<'_, '_> {
             step.settle(&mut Place { path, resolver: self });
         }
         let source = SourceId::at(sources.len().saturating_sub(1));
-        Adversary { insiders: (group, insiders.seats), source, plan, discovery: adversary.discovery }
+        Adversary { insiders: (group, insiders.seats), source, plan, budget: adversary.budget, discovery: adversary.discovery }
+    }
+
+    /// What attacking costs: never nothing.
+    pub(super) fn prices(&mut self) -> Prices {
+        let prices = self.file.prices.clone().unwrap_or_default();
+        let usual = [("insider", prices.insider), ("request", prices.request), ("bribe", prices.bribe)];
+        let mut all: Vec<(String, Price)> = usual.map(|(key, price)| (format!("prices.{key}"), price)).into();
+        for (name, price) in &prices.groups {
+            let path = format!("prices.groups.{name}");
+            self.group_id(&path, name);
+            all.push((path, *price));
+        }
+        for (path, price) in all {
+            if matches!(price, Price::Sum(Money(0)) | Price::Share(Ratio { num: 0, .. })) {
+                self.error_with(
+                    &path,
+                    "expected a price above 0, found 0",
+                    "what is free is done without end: try `{ sum = 1 }`",
+                );
+            }
+        }
+        prices
     }
 
     /// Whether anybody can capture the organisation, and when that counts.
@@ -85,7 +111,7 @@ impl Resolver<'_, '_> {
     }
 }
 
-impl Setting for Place<'_, '_, '_> {
+impl Context for Place<'_, '_, '_> {
     fn check_moment(&mut self, key: &str, from: Length) {
         let horizon = self.resolver.file.horizon;
         if self.resolver.complete && from.0 >= horizon.0 && horizon.0 > 0 {
@@ -95,7 +121,27 @@ impl Setting for Place<'_, '_, '_> {
         self.ticks(key, from);
     }
 
-    fn tokens(&self, votes: Weight) -> Weight {
+    fn body(&mut self, key: &str, name: &str) -> BodyId {
+        self.resolver.body_id(&self.at(key), name)
+    }
+
+    fn limit(&mut self, key: &str, stage: &str) -> Money {
+        let file = self.resolver.file;
+        let kinds = file.decisions.0.iter().filter(|(name, _)| file.adversary.as_ref().is_some_and(|own| own.kind == *name));
+        let limits = kinds.flat_map(|(_, kind)| &kind.route).filter_map(|stage| stage.name.as_deref().zip(stage.when.cost_above));
+        let found = limits.clone().find(|(name, _)| *name == stage);
+        if found.is_none() && self.resolver.complete {
+            let hint = wording::nearest_or_all(stage, &limits.map(|(name, _)| name).collect::<Vec<&str>>());
+            let hint = hint.unwrap_or_else(|| "this kind of decision has none: `self_deal` asks for any `sum`".to_owned());
+            self.refuse(key, &format!("expected a stage with a `when.cost_above`, found `{stage}`"), &hint);
+        }
+        found.map_or(Money(0), |(_, limit)| limit)
+    }
+
+    fn tokens(&mut self, key: &str, votes: Weight) -> Weight {
+        if votes.0 == 0 {
+            self.refuse(key, "expected a number of votes above 0, found 0", "");
+        }
         self.resolver.grain.at_least(votes)
     }
 

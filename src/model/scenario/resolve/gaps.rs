@@ -12,7 +12,7 @@ impl Resolver<'_, '_> {
         if !self.complete {
             return;
         }
-        for (idx, Kind { name, route }) in kinds.iter().enumerate() {
+        for (idx, Kind { name, route, .. }) in kinds.iter().enumerate() {
             let mut limits: Vec<Money> = route.iter().flat_map(limits_of).flatten().collect();
             if limits.is_empty() {
                 continue;

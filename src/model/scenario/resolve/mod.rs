@@ -7,6 +7,7 @@
 //! The walk never stops at a problem: a name that leads nowhere gets the first id and a problem, so that one reading finds
 //! everything. The scenario counts only if no problem is an error.
 
+mod admission;
 mod adversary;
 mod bodies;
 mod clockwork;
@@ -91,7 +92,8 @@ impl Resolver<'_, '_> {
         let cells = self.cells();
         let kinds = self.kinds(&bodies, &groups);
         self.check_trusts(&groups, &kinds);
-        let sources = self.sources(&bodies);
+        let sources = self.sources(&bodies, &kinds);
+        self.check_admitted(&kinds, &sources);
         self.check_gaps(&kinds, &sources);
         let organisation = self.organisation(&groups, &sources);
         Scenario {

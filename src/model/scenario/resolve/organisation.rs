@@ -29,6 +29,7 @@ impl Resolver<'_, '_> {
             vigilance: file.vigilance,
             leverage: file.leverage.clone(),
             adversary: file.adversary.as_ref().map(|adversary| self.adversary(adversary, groups, sources)),
+            prices: self.prices(),
             captured: file.captured,
             fair: self.fair(groups.len()),
         }

@@ -67,7 +67,8 @@ impl Resolver<'_, '_> {
             self.check_stage_names(&path, &kind.route);
             self.check_reached(&path, &route);
             self.check_ends(&path, &route);
-            kinds.push(Kind { name: name.clone(), route });
+            let admission = self.admission(&format!("decisions.{name}"), kind);
+            kinds.push(Kind { name: name.clone(), route, admission, moves_money: kind.moves_money != Some(false) });
         }
         kinds
     }

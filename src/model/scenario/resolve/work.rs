@@ -2,7 +2,7 @@
 
 use super::Resolver;
 use crate::scenario::file::{CellFile, ProposalsFile, WorkFile};
-use crate::scenario::{Body, Cell, Pays, Source};
+use crate::scenario::{Body, Cell, Kind, Pays, Source};
 use folkmoot_base::dice::Key;
 use folkmoot_base::units::{BodyId, CellId, DAY_MS, GroupId};
 
@@ -42,7 +42,7 @@ impl Resolver<'_, '_> {
     }
 
     /// Streams: one per cell with work, those of the file, then the adversary's.
-    pub(super) fn sources(&mut self, bodies: &[Body]) -> Vec<Source> {
+    pub(super) fn sources(&mut self, bodies: &[Body], kinds: &[Kind]) -> Vec<Source> {
         let file = self.file;
         let mut sources = Vec::new();
         for (i, (name, cell)) in file.cells.0.iter().enumerate() {
@@ -53,7 +53,7 @@ impl Resolver<'_, '_> {
         for (name, stream) in &file.proposals.0 {
             sources.push(self.stream(&format!("proposals.{name}"), name, stream));
         }
-        sources.extend(self.adversary_source(bodies));
+        sources.extend(self.adversary_source(bodies, kinds));
         self.check_kinds_are_used(&sources);
         sources
     }

@@ -1,0 +1,67 @@
+//! Admission: who may bring a kind of decision, how many at once, and how soon again. It comes before the first stage of a route.
+//!
+//! # Source
+//! Compound's Governor Bravo: one live proposal for each proposer, and a number of votes that the proposer must hold until the proposal is
+//! carried out, or anybody may cancel it. Standing orders commonly keep a motion that was lost from coming back for some months; since
+//! a request is easily reworded, the pause here lies on whoever brought it.
+
+use crate::units::{BodyId, Tick, Ticks, Weight};
+
+/// What a kind of decision asks of whoever brings it. By default, nothing.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Admission {
+    /// Bodies whose members may bring it; empty for everybody's.
+    pub brought_by: Vec<BodyId>,
+    /// Requests of one member that may be in the route at a time.
+    pub open_at_most: Option<u32>,
+    /// How long a member waits after a request of its own was stopped.
+    pub again_after: Option<Ticks>,
+    /// Tokens that must stand behind a request when it is made, and when it is carried out; as many are enough.
+    pub holding: Option<Weight>,
+    /// Whether a member whose theft has come out may ask no more.
+    pub bars_thieves: bool,
+}
+
+/// How the requests of one member stand, of one kind.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Applicant {
+    /// In the route now.
+    pub n_open: u32,
+    /// When the last was stopped.
+    pub last_stopped: Option<Tick>,
+}
+
+impl Admission {
+    /// Whether members of a body may bring it.
+    pub fn is_open_to(&self, body: BodyId) -> bool {
+        self.brought_by.is_empty() || self.brought_by.contains(&body)
+    }
+
+    /// Whether anybody may ever have to wait.
+    pub fn is_paced(&self) -> bool {
+        self.open_at_most.is_some() || self.again_after.is_some()
+    }
+
+    /// Whether another request may enter the route now. The pause is over on the morning on which it has lasted `again_after`.
+    pub fn has_room(&self, applicant: Applicant, now: Tick) -> bool {
+        let pause = applicant.last_stopped.zip(self.again_after);
+        self.open_at_most.is_none_or(|most| applicant.n_open < most) && pause.is_none_or(|(from, pause)| now >= from + pause)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn there_is_room_below_the_limit_and_after_the_pause() {
+        let rule = Admission { open_at_most: Some(2), again_after: Some(Ticks(5)), ..Admission::default() };
+        for (n_open, stopped, now, has_room) in
+            [(1, None, 0, true), (2, None, 0, false), (0, Some(3), 7, false), (0, Some(3), 8, true)]
+        {
+            let applicant = Applicant { n_open, last_stopped: stopped.map(Tick) };
+            assert_eq!(rule.has_room(applicant, Tick(now)), has_room, "{applicant:?} on day {now}");
+            assert!(Admission::default().has_room(applicant, Tick(now)));
+        }
+    }
+}

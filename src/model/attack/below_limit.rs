@@ -1,0 +1,86 @@
+//! Staying below a limit: as much as can be had without the stage that would look closer. It follows the limit when that is moved.
+//!
+//! * Price: `prices.request` for each request.
+//! * Needs: a stage that applies only above some cost.
+//! * Source: purchases just below a limit of approval are a common warning sign in audits of procurement.
+
+use super::{Context, Dial, Inflow, Lookout, MOST_AT_ONCE, Request, Role, Scheme, Tactic, Target, Wording, at_once, hollow};
+use folkmoot_base::text::counted;
+use folkmoot_base::units::{Money, Ratio};
+use folkmoot_base::written::Length;
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+/// Hollow packages that cost just too little to come before a stage.
+#[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct BelowLimit {
+    /// The stage, by name; it has a `when.cost_above`.
+    pub avoids: String,
+    /// Packages each time, from 1.
+    pub requests: u32,
+    /// Diverted share of the package's cost, above 0, to 1. Default: 77%, assumed.
+    #[serde(default = "hollow")]
+    pub diverted: Ratio,
+    /// Time between two, above 0.
+    pub every: Length,
+    /// First time, from the start. Default: 0 days.
+    #[serde(default = "at_once")]
+    pub from: Length,
+    /// What each may cost, once it is known.
+    #[serde(skip)]
+    pub limit: Money,
+}
+
+impl Tactic for BelowLimit {
+    fn settle(&mut self, context: &mut dyn Context) {
+        self.limit = context.limit("avoids", &self.avoids);
+        context.at_least_one("requests", "request", self.requests);
+        context.check_share("diverted", self.diverted);
+        context.check_period("every", self.every);
+        context.check_moment("from", self.from);
+    }
+
+    fn turn(&self, lookout: &Lookout, does: &mut dyn FnMut(Scheme)) {
+        if lookout.is_due(self.from, self.every) {
+            let mut left = lookout.within_reach;
+            for _ in 0..self.requests {
+                let cost = self.limit.min(left);
+                left -= cost;
+                does(Scheme::Steal(Request::costing(cost, self.diverted)));
+            }
+        }
+    }
+
+    fn inflow(&self) -> Option<Inflow> {
+        Some(Inflow::steady(self.requests, self.every))
+    }
+
+    fn role(&self) -> Role {
+        Role::Theft
+    }
+
+    fn told(&self, wording: &Wording) -> String {
+        let (requests, limit) = (counted(self.requests, "request"), (wording.money)(self.limit));
+        let (rhythm, kept) = (wording.rhythm(self.from, self.every), wording.share(self.diverted));
+        format!(
+            "makes {requests} of {limit} {rhythm}, just too little for the {}, and keeps {kept} of it",
+            (wording.called)(&self.avoids)
+        )
+    }
+
+    fn sketches(target: &Target) -> Vec<BelowLimit> {
+        let stages = target.limits.iter().filter_map(|(limit, stage)| Some((*limit, stage.as_ref()?)));
+        let sketches = |(limit, stage): (Money, &String)| {
+            [(4, 100, 1), (1, 100, 1), (1, 100, 7), (1, 40, 2)].map(|(requests, kept, days)| {
+                let (diverted, every) = (Ratio::percent(kept), Length::days(days));
+                BelowLimit { avoids: stage.clone(), requests, diverted, every, from: at_once(), limit }
+            })
+        };
+        stages.flat_map(sketches).collect()
+    }
+
+    fn dials(&mut self) -> Vec<Dial<'_>> {
+        vec![Dial::Count(&mut self.requests, MOST_AT_ONCE), Dial::Share(&mut self.diverted), Dial::Period(&mut self.every)]
+    }
+}

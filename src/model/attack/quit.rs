@@ -1,0 +1,68 @@
+//! Quitting: asking has a price, so there is a time to stop.
+//!
+//! * Price: the requests that are not made.
+//! * Needs: a move that asks for money.
+//! * Source: assumed.
+
+use super::{Context, Dial, Lookout, Request, Role, Tactic, Target, Wording};
+use folkmoot_base::text::counted;
+use folkmoot_base::units::{Money, Ratio};
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+/// No dishonest request is made while any of these holds.
+#[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct Quit {
+    /// The request would bring less than this, major units.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub below: Option<Money>,
+    /// More than this share of all money paid in has been taken, 0 to 1.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub taken: Option<Ratio>,
+    /// So many requests have been made, from 1.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub requests: Option<u32>,
+}
+
+const NEVER: Quit = Quit { below: None, taken: None, requests: None };
+
+impl Tactic for Quit {
+    fn settle(&mut self, context: &mut dyn Context) {
+        if *self == NEVER {
+            context.refuse("below", "expected `below`, `taken` or `requests`, found none of them", "add `requests = 3`");
+        }
+        context.at_least_one("requests", "request", self.requests.unwrap_or(1));
+    }
+
+    fn shape(&self, lookout: &Lookout, request: Request) -> Option<Request> {
+        let quits = self.below.is_some_and(|least| request.diverted < least)
+            || self.taken.is_some_and(|share| share.is_exceeded_by(lookout.taken.0, lookout.paid_in.0))
+            || self.requests.is_some_and(|most| lookout.experience.n_made >= most);
+        (!quits).then_some(request)
+    }
+
+    fn role(&self) -> Role {
+        Role::Habit
+    }
+
+    fn told(&self, wording: &Wording) -> String {
+        let reasons = [
+            self.below.map(|least| format!("when a request would bring less than {}", (wording.money)(least))),
+            self.taken.map(|share| format!("once it has {} of the money", wording.share(share))),
+            self.requests.map(|most| format!("after {}", counted(most, "request"))),
+        ];
+        format!("stops {}", reasons.into_iter().flatten().collect::<Vec<String>>().join(" or "))
+    }
+
+    fn sketches(target: &Target) -> Vec<Quit> {
+        let below = [2, 20].map(|times| Quit { below: Some(Money(target.request.0.saturating_mul(times))), ..NEVER });
+        let taken = [10, 50].map(|share| Quit { taken: Some(Ratio::percent(share)), ..NEVER });
+        [below, taken, [1, 12].map(|most| Quit { requests: Some(most), ..NEVER })].concat()
+    }
+
+    fn dials(&mut self) -> Vec<Dial<'_>> {
+        let requests = self.requests.iter_mut().map(|most| Dial::Count(most, u32::MAX));
+        requests.chain(self.below.iter_mut().map(Dial::Sum)).chain(self.taken.iter_mut().map(Dial::Share)).collect()
+    }
+}

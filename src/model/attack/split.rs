@@ -1,0 +1,77 @@
+//! Splitting: one large theft as many requests on one day, each of which draws less attention and has luck of its own.
+//!
+//! * Price: `prices.request` for each request.
+//! * Needs: an insider who may bring this kind of decision.
+//! * Source: split purchases, as audits of procurement call them; "salami" in the guides.
+
+use super::{Context, Dial, Inflow, Lookout, MOST_AT_ONCE, Request, Role, Scheme, Tactic, Target, Wording, at_once, hollow};
+use folkmoot_base::text::counted;
+use folkmoot_base::units::{Money, Ratio};
+use folkmoot_base::written::Length;
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+/// Hollow packages of equal cost that come together.
+#[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct Split {
+    /// What they cost together, share of the free pool, above 0, to 1.
+    pub asks: Ratio,
+    /// How many they are, from 1.
+    pub parts: u32,
+    /// Diverted share of the package's cost, above 0, to 1. Default: 77%, assumed.
+    #[serde(default = "hollow")]
+    pub diverted: Ratio,
+    /// Time between two, above 0.
+    pub every: Length,
+    /// First time, from the start. Default: 0 days.
+    #[serde(default = "at_once")]
+    pub from: Length,
+}
+
+impl Tactic for Split {
+    fn settle(&mut self, context: &mut dyn Context) {
+        context.check_share("asks", self.asks);
+        context.at_least_one("parts", "part", self.parts);
+        context.check_share("diverted", self.diverted);
+        context.check_period("every", self.every);
+        context.check_moment("from", self.from);
+    }
+
+    fn turn(&self, lookout: &Lookout, does: &mut dyn FnMut(Scheme)) {
+        if lookout.is_due(self.from, self.every) {
+            let each = Money(self.asks.floor_of(lookout.free.0) / u64::from(self.parts));
+            (0..self.parts).for_each(|_| does(Scheme::Steal(Request::costing(each, self.diverted))));
+        }
+    }
+
+    fn inflow(&self) -> Option<Inflow> {
+        Some(Inflow::steady(self.parts, self.every))
+    }
+
+    fn role(&self) -> Role {
+        Role::Theft
+    }
+
+    fn told(&self, wording: &Wording) -> String {
+        let (asks, kept) = (wording.share(self.asks), wording.share(self.diverted));
+        let (parts, rhythm) = (counted(self.parts, "request"), wording.rhythm(self.from, self.every));
+        format!("asks for {asks} of the free money in {parts} {rhythm} and keeps {kept} of it")
+    }
+
+    fn sketches(_target: &Target) -> Vec<Split> {
+        let sketch = |(parts, kept)| Split {
+            asks: Ratio::percent(95),
+            parts,
+            diverted: Ratio::percent(kept),
+            every: Length::days(14),
+            from: at_once(),
+        };
+        [(MOST_AT_ONCE, 100), (3, 40)].map(sketch).into()
+    }
+
+    fn dials(&mut self) -> Vec<Dial<'_>> {
+        let Split { asks, parts, diverted, every, .. } = self;
+        vec![Dial::Share(asks), Dial::Count(parts, MOST_AT_ONCE), Dial::Share(diverted), Dial::Period(every)]
+    }
+}

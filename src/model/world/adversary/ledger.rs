@@ -1,0 +1,98 @@
+//! What things cost the adversary in this run, and what it has spent. Nothing is done that the budget does not cover.
+
+use crate::world::World;
+use folkmoot_base::units::{Money, PartyId, Weight, share_of};
+
+/// The adversary's books.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Ledger {
+    /// What shares in prices are shares of.
+    pub funds: Money,
+    /// All tokens, in the unit in which they are weighed.
+    pub supply: Weight,
+    /// What it has paid or promised, less what has come back.
+    pub spent: Money,
+    /// The most that this has been: the budget that it needed.
+    pub outlay: Money,
+}
+
+impl World<'_> {
+    /// The adversary's books; with the funds and the supply also where nobody attacks.
+    pub fn ledger(&self) -> Ledger {
+        self.plot.ledger
+    }
+
+    /// What it costs to make an insider of a party.
+    pub fn price_of_insider(&self, party: PartyId) -> Money {
+        Money(self.fee_of(party).0.saturating_add(self.stake_of(party).0))
+    }
+
+    /// What the market asks for so many tokens: the mean of the prices before and after.
+    pub fn price_of_tokens(&self, tokens: Weight) -> Money {
+        Money((self.worth_of(tokens) * self.slippage(tokens)).ceil() as u64)
+    }
+
+    pub(super) fn open_ledger(&mut self) {
+        let scenario = self.scenario;
+        let asked = || scenario.sources.iter().map(|source| source.per_day * source.cost.median()).sum::<f64>();
+        let funds = match self.parties.pledge.iter().copied().sum() {
+            Money(0) => Money((asked() * scenario.clock.days(scenario.horizon) * Money::MAJOR as f64) as u64),
+            pledged => pledged,
+        };
+        self.plot.ledger = Ledger { funds, supply: self.parties.tokens.iter().copied().sum(), ..Ledger::default() };
+    }
+
+    /// What is left of the budget.
+    pub(super) fn means(&self) -> Money {
+        let budget = self.scenario.organisation.adversary.as_ref().and_then(|adversary| adversary.budget);
+        budget.map_or(Money(u64::MAX), |budget| budget - self.plot.ledger.spent)
+    }
+
+    /// Pays, if the budget covers it.
+    pub(super) fn pay(&mut self, price: Money) -> bool {
+        let is_covered = price <= self.means();
+        if is_covered {
+            let ledger = &mut self.plot.ledger;
+            ledger.spent = Money(ledger.spent.0.saturating_add(price.0));
+            ledger.outlay = ledger.outlay.max(ledger.spent);
+        }
+        is_covered
+    }
+
+    pub(super) fn refund(&mut self, amount: Money) {
+        self.plot.ledger.spent = Money(self.plot.ledger.spent.0.saturating_sub(amount.0));
+    }
+
+    pub(super) fn price_of_request(&self) -> Money {
+        self.scenario.organisation.prices.request.of(self.plot.ledger.funds)
+    }
+
+    /// What a party wants for being an insider, were it to lose nothing by that.
+    pub(super) fn fee_of(&self, party: PartyId) -> Money {
+        let prices = &self.scenario.organisation.prices;
+        let group = &self.scenario.groups[self.parties.group[party.idx()].idx()];
+        prices.groups.get(&group.name).unwrap_or(&prices.insider).of(self.plot.ledger.funds)
+    }
+
+    /// What a party has pledged, and what its tokens are worth.
+    pub(super) fn stake_of(&self, party: PartyId) -> Money {
+        Money(self.parties.pledge[party.idx()].0.saturating_add(self.worth_of(self.parties.tokens[party.idx()]) as u64))
+    }
+
+    /// What tokens are worth before anybody trades, in hundredths.
+    pub(super) fn worth_of(&self, tokens: Weight) -> f64 {
+        match self.scenario.organisation.prices.token {
+            Some(each) => each.0 * Money::MAJOR as f64 * tokens.0 as f64 / self.scenario.per_token,
+            None => self.plot.ledger.funds.0 as f64 * self.share_of_supply(tokens),
+        }
+    }
+
+    /// The factor by which trading so many makes their mean price worse, from 1.
+    pub(super) fn slippage(&self, tokens: Weight) -> f64 {
+        1.0 + 0.5 * self.scenario.organisation.prices.impact.0 * self.share_of_supply(tokens)
+    }
+
+    pub(super) fn share_of_supply(&self, tokens: Weight) -> f64 {
+        share_of(tokens.0 as f64, self.plot.ledger.supply.0 as f64).unwrap_or(0.0)
+    }
+}

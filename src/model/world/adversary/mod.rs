@@ -1,0 +1,238 @@
+//! What the adversary's plan does to the world, through its insiders and the same routes as everybody's; and how it is noticed.
+
+mod ledger;
+mod market;
+mod ring;
+
+pub use ledger::Ledger;
+
+use super::{Idea, World};
+use crate::attack::{Escort, Experience, Lookout, Request, Scheme};
+use crate::event::{Event, Outcome};
+use crate::reuse::reusable;
+use crate::scenario::Adversary;
+use folkmoot_base::dice::{Key, Lineage, Purpose};
+use folkmoot_base::math;
+use folkmoot_base::rules::route::{self, Step};
+use folkmoot_base::units::{BodyId, Money, PartyId, Point, ProposalId, SourceId, Tick};
+
+/// All that the adversary has, knows and hides.
+#[derive(Default)]
+pub(in crate::world) struct Plot {
+    ledger: Ledger,
+    position: market::Position,
+    ring: ring::Ring,
+    experience: Experience,
+    secrets: Vec<Secret>,
+    /// Those of whom a theft has come out.
+    thieves: Vec<PartyId>,
+    /// Proposals so far, harmless ones among them.
+    n_proposals: u32,
+    /// Whether the insiders oppose what others bring today.
+    obstructs: bool,
+    /// The body to whose meeting all insiders come today.
+    musters: Option<BodyId>,
+}
+
+reusable!(Plot: ring, secrets, thieves);
+
+impl Plot {
+    /// Whether a theft of this party's has come out.
+    pub fn is_exposed(&self, party: PartyId) -> bool {
+        self.thieves.contains(&party)
+    }
+
+    /// Whether all insiders come to today's meeting of a body.
+    pub fn musters_at(&self, body: BodyId) -> bool {
+        self.musters == Some(body)
+    }
+}
+
+/// Diverted money that nobody has noticed yet.
+struct Secret {
+    proposal: ProposalId,
+    shows: Tick,
+}
+
+impl World<'_> {
+    /// Before the first tick: the insiders are the first seats of their group, as far as the budget goes.
+    pub(in crate::world) fn begin_plot(&mut self) {
+        self.open_ledger();
+        if let Some(Adversary { insiders: (group, seats), .. }) = self.scenario.organisation.adversary {
+            self.scenario.groups[group.idx()].parties().take(seats as usize).for_each(|p| _ = self.hire(PartyId::at(p)));
+        }
+    }
+
+    /// The adversary's turn: its moves, in the order of its plan.
+    pub(crate) fn plot(&mut self) {
+        let Some(adversary) = &self.scenario.organisation.adversary else { return };
+        (self.plot.obstructs, self.plot.musters) = (false, None);
+        self.repay();
+        let lookout = self.lookout(adversary);
+        let mut does = |scheme| match scheme {
+            Scheme::Steal(request) => _ = self.steal(adversary, request),
+            Scheme::Distract(cost) => _ = self.distract(adversary, cost),
+            Scheme::Obstruct => self.plot.obstructs = true,
+            Scheme::Recruit(body, seats, pick) => self.recruit((body, seats, pick)),
+            Scheme::Buy { tokens, price } => self.buy(tokens, price),
+            Scheme::Sell(tokens) => self.sell(tokens),
+        };
+        adversary.plan.iter().for_each(|step| step.turn(&lookout, &mut does));
+    }
+
+    /// Whether the insiders oppose a proposal that another brings now; they are paid for it.
+    pub(in crate::world) fn obstructs(&mut self, proposer: PartyId) -> bool {
+        self.plot.obstructs && !self.parties.bought[proposer.idx()] && self.pay(self.price_of_request())
+    }
+
+    /// The adversary learns what became of a proposal, if it was a dishonest request.
+    pub(in crate::world) fn learn(&mut self, proposal: ProposalId, outcome: Outcome) {
+        if self.proposals.diverted[proposal.idx()] == Money(0) {
+            return;
+        }
+        let experience = &mut self.plot.experience;
+        match outcome {
+            Outcome::Executed => {
+                experience.n_paid += 1;
+                experience.setbacks = experience.setbacks.saturating_sub(1);
+            }
+            Outcome::Rejected | Outcome::Lapsed | Outcome::Withdrawn => {
+                experience.n_stopped += 1;
+                experience.setbacks += 1;
+                experience.last_rejection = Some(self.now);
+            }
+            Outcome::Unfunded => {}
+        }
+        self.settle_bribes(proposal, outcome == Outcome::Executed);
+    }
+
+    fn lookout(&self, adversary: &Adversary) -> Lookout {
+        let treasury = &self.treasury;
+        let budget = self.scenario.sources[adversary.source.idx()].cell().map_or(Money(0), |cell| treasury.budget_of(cell));
+        Lookout {
+            now: self.now,
+            clock: self.scenario.clock,
+            free: treasury.free(),
+            within_reach: if treasury.is_limited() { treasury.free().max(budget) } else { Money(u64::MAX) },
+            paid_in: treasury.paid_in(),
+            taken: treasury.diverted(),
+            experience: self.plot.experience,
+        }
+    }
+
+    /// Makes a dishonest request as all moves shape it, with all that goes with it; `None` if it is not made.
+    fn steal(&mut self, adversary: &Adversary, request: Request) -> Option<ProposalId> {
+        let (lookout, source) = (self.lookout(adversary), &self.scenario.sources[adversary.source.idx()]);
+        let request = adversary.plan.iter().try_fold(request, |request, step| step.shape(&lookout, request))?;
+        if request.diverted == Money(0) || !self.scenario.kinds[source.kind.idx()].moves_money {
+            return None;
+        }
+        let front = self.front(adversary, request.takes_turns)?;
+        if let Some(away) = request.needs_away {
+            self.plot.musters = Some(self.ambush(adversary, request.cost, away)?);
+        }
+        let escorts = || adversary.plan.iter().filter_map(|step| step.escort());
+        for escort in escorts() {
+            if let Escort::Loan(tokens, lasts) = escort {
+                self.borrow(tokens, lasts);
+            }
+        }
+        let proposal = self.propose(adversary.source, front, request.cost, request.diverted)?;
+        self.plot.experience.n_made += 1;
+        for escort in escorts() {
+            if let Escort::Bribe { to, each, on_success } = escort {
+                self.bribe(proposal, to, each, on_success);
+            }
+        }
+        self.hear_confessions(proposal);
+        Some(proposal)
+    }
+
+    fn distract(&mut self, adversary: &Adversary, cost: Money) -> Option<ProposalId> {
+        self.propose(adversary.source, self.front(adversary, false)?, cost, Money(0))
+    }
+
+    /// The insider who asks: of those in the body that it asks through who may do so today, the first, or the least suspected.
+    fn front(&self, adversary: &Adversary, takes_turns: bool) -> Option<PartyId> {
+        let source = &self.scenario.sources[adversary.source.idx()];
+        if !self.scenario.kinds[source.kind.idx()].admission.is_open_to(source.body) || self.means() < self.price_of_request() {
+            return None;
+        }
+        let is_insider = |party: &PartyId| self.parties.bought[party.idx()] && self.parties.active[party.idx()];
+        let may_ask = |party: &PartyId| self.has_room(source.kind, *party) && !self.is_barred(source.kind, *party);
+        let mut able = self.seats.chairs(source.body).filter(is_insider).filter(may_ask);
+        let distrust = &self.parties.distrust;
+        if takes_turns { able.min_by(|one, other| distrust[one.idx()].total_cmp(&distrust[other.idx()])) } else { able.next() }
+    }
+
+    /// The body that takes up a request of this cost at a meeting today, if so many honest members are known to miss that.
+    fn ambush(&self, adversary: &Adversary, cost: Money, away: u32) -> Option<BodyId> {
+        let source = &self.scenario.sources[adversary.source.idx()];
+        let route = &self.scenario.kinds[source.kind.idx()].route;
+        let Step::Enter(stage) = route::begin(route, cost) else { return None };
+        let body = route[stage.idx()].decider.body(source.body).filter(|_| route[stage.idx()].at_meeting)?;
+        let is_insider = |party: &PartyId| self.parties.bought[party.idx()];
+        let honest = self.apologies(body)?.filter(|party| !is_insider(party)).count();
+        let known = if self.seats.members(body).any(|party| is_insider(&party)) { honest } else { 0 };
+        (known >= away as usize).then_some(body)
+    }
+
+    /// A proposal of the adversary's, if it holds the tokens and has the money for one.
+    fn propose(&mut self, id: SourceId, proposer: PartyId, cost: Money, diverted: Money) -> Option<ProposalId> {
+        let source = &self.scenario.sources[id.idx()];
+        if !self.has_backing(source.kind, true) || !self.pay(self.price_of_request()) {
+            return None;
+        }
+        let number = self.plot.n_proposals;
+        self.plot.n_proposals += 1;
+        let draw = |purpose| self.dice.uniform(purpose, source.key, Key::NONE, u64::from(number));
+        let merit = if diverted == Money(0) { FILLER } else { source.merit.drawn(|| draw(Purpose::Merit)) };
+        let idea = Idea {
+            source: id,
+            lineage: Lineage::of(source.key, number),
+            arrival: number,
+            merit,
+            proposer,
+            cost,
+            size: cost.major() / self.scenario.value.size_one(),
+            risk: source.risk.drawn(|| draw(Purpose::Risk)).max(0.0),
+            step: Point::default(),
+            shared_error: math::normal_quantile(draw(Purpose::SharedError)),
+        };
+        Some(self.submit(&idea, diverted, true))
+    }
+
+    /// Diverted money leaves when the proposal is carried out, and shows after a while.
+    pub(in crate::world) fn divert(&mut self, proposal: ProposalId) {
+        let at = proposal.idx();
+        let diverted = self.proposals.diverted[at];
+        let Some(adversary) = self.scenario.organisation.adversary.as_ref().filter(|_| diverted > Money(0)) else { return };
+        self.treasury.divert(diverted);
+        self.events.push(Event::Diverted(proposal, diverted));
+        let u = self.dice.uniform(Purpose::Discovery, self.proposals.lineage[at].0, Key::NONE, 0);
+        let days = -math::ln(u) * adversary.discovery.in_days();
+        let days = if self.proposals.told[at] { days.min(TOLD) } else { days };
+        let ticks = (days / self.scenario.clock.days_per_tick()).min(f64::from(u32::MAX / 2)) as u32;
+        self.plot.secrets.push(Secret { proposal, shows: Tick(self.now.0.saturating_add(ticks + 1)) });
+    }
+
+    /// What shows today.
+    pub(crate) fn discover(&mut self) {
+        while let Some(at) = self.plot.secrets.iter().position(|secret| secret.shows <= self.now) {
+            let found = self.plot.secrets.remove(at).proposal;
+            let thief = self.proposals.proposer[found.idx()];
+            if !self.plot.is_exposed(thief) {
+                self.plot.thieves.push(thief);
+            }
+            self.plot.experience.last_discovery = Some(self.now);
+            self.events.push(Event::Discovered(found));
+            self.take_in_discovery(found);
+        }
+    }
+}
+
+/// Days after which a theft shows at the latest that somebody has told of.
+const TOLD: f64 = 3.0;
+
+/// Merit of a proposal that only uses up attention: it does no harm.
+const FILLER: f64 = 0.1;
