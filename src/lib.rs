@@ -48,6 +48,7 @@
 //! | [`discovery`] | under which rules and in which worlds it goes wrong |
 //! | [`export`] | what is made of finished rows: the tables of the end, pictures, the page of a brief |
 //! | [`experiment`] | from a question to its answer: run, sweep, compare, sensitivity, brief |
+//! | [`stress`] | the search for attacks, and for the changes that help |
 //! | [`cli`] | one file per verb of the command line |
 //! | [`guide`] | chapters behind the README |
 //!
@@ -68,7 +69,7 @@
 
 pub use folkmoot_base::{dice, math, power, rules, stats, text, theory, units};
 pub use folkmoot_model::{agents, attack, engine, event, metrics, scenario, story, world};
-pub use folkmoot_study::{discovery, error, experiment, export, folder, plan, runs, tables};
+pub use folkmoot_study::{discovery, error, experiment, export, folder, plan, runs, stress, tables};
 pub use folkmoot_validate as validate;
 
 pub mod cli;

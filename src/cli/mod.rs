@@ -27,6 +27,7 @@ mod results;
 mod run;
 mod scenario;
 mod sensitivity;
+mod stress;
 mod summarize;
 mod sweep;
 mod talk;
@@ -58,6 +59,7 @@ Start here:
   folkmoot plot output/window              pictures of it
   folkmoot power partnership.toml          who could turn a decision, before anybody acts
   folkmoot trace partnership.toml          the story of one run, day by day
+  folkmoot stress partnership.toml         how it falls, at what price, and what helps
   folkmoot compare a.toml b.toml           two rule sets under the same dice
   folkmoot brief a.toml b.toml             one page on which funders decide";
 
@@ -108,6 +110,7 @@ verbs! {
     Power: power,
     Trace: trace,
     Compare: compare,
+    Stress: stress,
     Brief: brief,
     Validate: validate,
 }

@@ -89,6 +89,11 @@ pub fn replicates(all: u64, done: u64) -> ProgressBar {
     bar
 }
 
+/// A bar for runs whose number is not known exactly.
+pub fn about(runs: u64) -> ProgressBar {
+    drawn(runs, "{bar:20} {human_pos} of about {human_len} {msg}, {eta} left", "runs")
+}
+
 const COUNTING: &str = "{bar:20} {human_pos} of {human_len} {msg}, {per_sec}, {eta} left";
 
 /// Does work that lives versions of a scenario and says after each how many there are.

@@ -4,7 +4,7 @@ use super::figures::once;
 use super::{Failure, talk};
 use crate::error::Error;
 use crate::export::Drawing;
-use crate::folder::{Delivery, leave};
+use crate::folder::{Delivery, leave, refuse_old, refuse_results};
 use crate::metrics::Better;
 use crate::plan::REPORTED;
 use crate::scenario::nearest_or_all;
@@ -118,6 +118,29 @@ pub fn left<N: AsRef<str>>(folder: &Path, files: &[(N, Vec<u8>)], force: bool) -
             None
         }
     }
+}
+
+/// Refuses a folder with results before anything runs, and one with a beginning that nobody asked to go on with.
+///
+/// # Errors
+/// When a run or a sweep has its results there, and when one of the files is there and neither `--force` nor, for a beginning,
+/// `--resume` is given.
+pub fn refuse_taken(
+    folder: &Path,
+    (checkpoint, noun): (&str, &str),
+    files: &[&str],
+    force: bool,
+    resume: bool,
+) -> Result<(), Failure> {
+    refuse_results(folder)?;
+    let beginning = folder.join(checkpoint);
+    if beginning.exists() && !resume && !force {
+        let hint = "`--resume` goes on with it, `--force` replaces it, `--out DIR` writes elsewhere";
+        return Err(Failure::wrong(&beginning.display().to_string(), &format!("an unfinished {noun}"), "a new folder", hint));
+    }
+    // Tables beside a beginning are half of what its end was writing.
+    let (may_go, hint) = (force || beginning.exists(), "`--force` replaces it, `--out DIR` writes elsewhere");
+    Ok(files.iter().try_for_each(|name| refuse_old(&folder.join(name), may_go, hint))?)
 }
 
 /// Says where files of somebody else are now.

@@ -97,7 +97,7 @@ pub fn wrapped(line: &str, margin: &str) -> String {
 }
 
 /// A line broken between words; what follows is set in.
-fn wrapped_after(first: &str, line: &str, next: &str) -> String {
+pub fn wrapped_after(first: &str, line: &str, next: &str) -> String {
     let mut text = first.to_owned();
     let (mut width, mut begun) = (text::width(first), false);
     for word in line.split(' ') {

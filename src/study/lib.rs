@@ -17,3 +17,5 @@ pub mod discovery;
 pub mod export;
 
 pub mod experiment;
+
+pub mod stress;

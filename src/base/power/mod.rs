@@ -58,7 +58,7 @@ pub use num_bigint::BigUint;
 pub use profile::{Acts, Body, Form, Power};
 pub use sample::{sampled_banzhaf, sampled_shapley};
 pub use shapley::Shapley;
-pub use stage::{Seat, at_rest};
+pub use stage::{Seat, at_rest, passes};
 pub use tiered::{Tier, Tiered};
 
 /// How a number was found.

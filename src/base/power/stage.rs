@@ -65,6 +65,29 @@ pub fn at_rest(mechanism: &Mechanism, seats: &[Seat], panel: Option<u32>) -> Res
     })
 }
 
+/// Whether a question passes with these in favour, while all others vote against it or object, or else stay away.
+pub fn passes(rule: &dyn Rule, electorate: Side, in_favour: Side, is_opposed: bool) -> bool {
+    final_word(rule, electorate, in_favour, if is_opposed { rest(electorate, in_favour) } else { Side::default() })
+        == Verdict::Pass
+}
+
+/// What a rule says when its time is over.
+fn final_word(rule: &dyn Rule, electorate: Side, yes: Side, against: Side) -> Verdict {
+    let nobody = Side::default();
+    let (no, objections) =
+        if matches!(rule.asks(), Asks::Objection | Asks::Consent) { (nobody, against) } else { (against, nobody) };
+    rule.verdict(&Facts {
+        elapsed: Ticks(u32::MAX),
+        count: Count { yes, no, abstain: nobody },
+        objections,
+        ..Facts::all_spoken(electorate)
+    })
+}
+
+fn rest(all: Side, some: Side) -> Side {
+    Side { seats: all.seats - some.seats, weight: all.weight - some.weight }
+}
+
 fn dictator(seats: &[Seat]) -> Result<Form, GameError> {
     let weights: Vec<u64> = (0..seats.len()).map(|seat| u64::from(seat == 0)).collect();
     Game::weighted(&weights, 1).map(Form::Weights)
@@ -78,15 +101,9 @@ fn seats_win(rule: &dyn Rule, acts: Acts, seats: &[Seat]) -> Result<Form, GameEr
     let carries = |heads: u64, weight: u64| {
         let heads = u32::try_from(heads).expect("seats are counted in u32");
         let acting = Side { seats: heads, weight: Weight(weight) };
-        let rest = Side { seats: electorate.seats - heads, weight: Weight(electorate.weight.0 - weight) };
-        let facts = Facts { elapsed: Ticks(u32::MAX), ..Facts::all_spoken(electorate) };
-        let abstain = Side::default();
         match acts {
-            Acts::Carry => rule.verdict(&Facts { count: Count { yes: acting, no: rest, abstain }, ..facts }) == Verdict::Pass,
-            Acts::Stop => {
-                let count = Count { yes: rest, no: abstain, abstain };
-                rule.verdict(&Facts { count, objections: acting, ..facts }) == Verdict::Block
-            }
+            Acts::Carry => passes(rule, electorate, acting, true),
+            Acts::Stop => final_word(rule, electorate, rest(electorate, acting), acting) == Verdict::Block,
         }
     };
     let mut quotas: Vec<u128> = Vec::with_capacity(weights.len() + 1);

@@ -1,33 +1,18 @@
 //! What `--out` leaves: two tables and a picture.
 
 use super::Report;
+use crate::cli::Output;
 use crate::cli::figures::{apart, header};
-use crate::cli::{Failure, Output};
 use crate::experiment::compare::{Contrast, LEVEL, Pair, contrasts};
 use crate::export::{Chart, Effect, Picture};
-use crate::folder::{CHECKPOINT, csv_table, refuse_old, refuse_results, stems};
+use crate::folder::{csv_table, stems};
 use crate::story::outcome_word;
-use std::path::Path;
 
 const CONTRASTS: &str = "contrasts.csv";
 const CHANGES: &str = "changes.csv";
 
-/// Refuses a folder with results before anything runs, and one with a beginning that nobody asked to go on with.
-///
-/// # Errors
-/// When a run or a sweep has its results there, and when one of the files is there and neither `--force` nor, for a beginning,
-/// `--resume` is given.
-pub fn refuse(folder: &Path, force: bool, resume: bool) -> Result<(), Failure> {
-    refuse_results(folder)?;
-    let beginning = folder.join(CHECKPOINT);
-    if beginning.exists() && !resume && !force {
-        let hint = "`--resume` goes on with it, `--force` replaces it, `--out DIR` writes elsewhere";
-        return Err(Failure::wrong(&beginning.display().to_string(), "an unfinished comparison", "a new folder", hint));
-    }
-    // Tables beside a beginning are half of what its end was writing.
-    let (may_go, hint) = (force || beginning.exists(), "`--force` replaces it, `--out DIR` writes elsewhere");
-    Ok([CONTRASTS, CHANGES].iter().try_for_each(|name| refuse_old(&folder.join(name), may_go, hint))?)
-}
+/// The tables, which no other comparison replaces unasked.
+pub const TABLES: [&str; 2] = [CONTRASTS, CHANGES];
 
 /// Adds tables and pictures.
 pub fn attach<'r>(output: Output<'r>, report: &'r Report, command: &'r str) -> Output<'r> {

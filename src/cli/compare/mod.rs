@@ -107,7 +107,13 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
         return brief::assumptions(&variants, trials, args.threads, args.out.as_deref());
     }
     if let Some(folder) = &args.out {
-        export::refuse(folder, args.force, args.resume)?;
+        super::results::refuse_taken(
+            folder,
+            (crate::folder::CHECKPOINT, "comparison"),
+            &export::TABLES,
+            args.force,
+            args.resume,
+        )?;
     }
     let scenarios: Vec<_> = variants.iter().map(|variant| variant.scenario.clone()).collect();
     let metrics = metrics(args, &variants)?;

@@ -307,3 +307,11 @@ pub struct Kind {
     /// Whether money can be paid by it.
     pub moves_money: bool,
 }
+
+impl Kind {
+    /// The body through which a group asks for it: the first of its own that may, or else the first; `None` if it sits in none.
+    pub fn asked_through(&self, bodies: &[Body], group: GroupId) -> Option<BodyId> {
+        let mut own = (0..bodies.len()).map(BodyId::at).filter(|body| bodies[body.idx()].groups.contains(&group));
+        own.clone().find(|body| self.admission.is_open_to(*body)).or_else(|| own.next())
+    }
+}

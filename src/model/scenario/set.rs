@@ -4,7 +4,7 @@
 //! of them. New groups, bodies, cells, streams and kinds are never made on the way: a slip in a name must not add a partner.
 //!
 //! Two words hold a study's own control: `none` takes a whole part out (`exit=none`, `adversary=none`, a stage of a route, a move of a
-//! plan), `unchanged` leaves what is there.
+//! plan), `unchanged` leaves what is there. A path that ends in `+` adds to the end of a list.
 
 use super::document::{Document, Node, name_of, position};
 use super::problem::Problems;
@@ -148,6 +148,10 @@ fn descend<'t>(node: &mut Node<'t>, path: &[Segment<'t>], depth: usize, value: N
     }
     match node.get_mut() {
         DeValue::Table(table) => insert(table, path, depth + 1, value),
+        DeValue::Array(array) if next.text == "+" && depth + 2 == path.len() => {
+            array.push(value);
+            Ok(())
+        }
         DeValue::Array(array) => {
             let names: Vec<String> = array.iter().filter_map(name_of).map(str::to_owned).collect();
             let known: Vec<&str> = names.iter().map(String::as_str).collect();

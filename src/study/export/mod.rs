@@ -13,5 +13,5 @@ pub mod sweep;
 
 pub use finish::finish;
 pub use picture::{
-    Bar, BarEnd, Beside, Chart, Dot, Drawing, Effect, Head, Influence, Peel, Picture, Ranking, Region, Side, Spot,
+    Bar, BarEnd, Beside, Chart, Dot, Drawing, Effect, Head, Influence, Peel, Picture, Plane, Ranking, Region, Side, Spot, Track,
 };

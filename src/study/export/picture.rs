@@ -44,6 +44,32 @@ pub enum Chart<'s> {
     Influences(Vec<(Ranking<Influence>, Option<Beside>)>),
     /// What numbers do to outcomes that are halved and doubled.
     Tornadoes(Vec<Ranking<Bar>>),
+    /// The same rule sets in panels side by side.
+    Planes(Vec<Plane>),
+}
+
+/// Rule sets by two numbers, the upright one in percent.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Plane {
+    /// What is counted upwards.
+    pub heading: &'static str,
+    /// More of that.
+    pub note: &'static str,
+    /// What is counted across, and what stands behind its numbers.
+    pub across: (String, &'static str),
+    /// The one that others are compared with comes first.
+    pub tracks: Vec<Track>,
+}
+
+/// One rule set in a plane.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Track {
+    /// A letter or a short word.
+    pub mark: String,
+    /// What that stands for.
+    pub name: String,
+    /// Across and up, each as the lower end of its interval, itself, and the upper end.
+    pub points: Vec<[[f64; 3]; 2]>,
 }
 
 /// A seat.

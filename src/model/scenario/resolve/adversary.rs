@@ -19,11 +19,9 @@ impl Resolver<'_, '_> {
         let name = adversary.insiders.group.as_str();
         // What an unknown group means is reported where the insiders are counted.
         let group = self.names.groups.iter().position(|known| known == name).map(GroupId::at);
-        let mut own = (0..bodies.len()).filter(|body| bodies[*body].groups.contains(&group.unwrap_or(GroupId(0))));
         let rules = kinds.get(kind.idx());
-        let is_admitted = |body: &usize| rules.is_some_and(|kind| kind.admission.is_open_to(BodyId::at(*body)));
-        let body = own.clone().find(is_admitted).or_else(|| own.next());
-        if body.is_none() && group.is_some() && self.complete {
+        let body = rules.zip(group).and_then(|(kind, group)| kind.asked_through(bodies, group));
+        if body.is_none() && group.is_some() && rules.is_some() && self.complete {
             let message = format!("group `{name}` sits in no body, so the adversary can propose nothing");
             self.error_with("adversary.insiders.group", message, "give the group `seats`, or name a cell");
         }
@@ -34,7 +32,7 @@ impl Resolver<'_, '_> {
             key: Key::of(ADVERSARY),
             kind,
             pays: if rules.is_none_or(|kind| kind.moves_money) { pays } else { Pays::Nothing },
-            body: body.map_or(BodyId(0), BodyId::at),
+            body: body.unwrap_or(BodyId(0)),
             per_day: 0.0,
             cost: Distribution::Fixed(0.0),
             merit: adversary.merit.0,

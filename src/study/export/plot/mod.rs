@@ -33,6 +33,7 @@ mod over_time;
 mod page;
 mod panel;
 mod people;
+mod planes;
 mod png;
 mod power;
 mod regions;
@@ -69,6 +70,7 @@ pub fn draw(picture: &Picture) -> Result<String, Error> {
         Chart::Effects(effects) => effects::draw(picture, effects),
         Chart::Boxes(boxes) => regions::draw(picture, boxes),
         Chart::Influences(outcomes) => influences::draw(picture, outcomes),
+        Chart::Planes(planes) => planes::draw(picture, planes),
         Chart::Tornadoes(outcomes) => tornado::draw(picture, outcomes),
     }
 }

@@ -1,0 +1,47 @@
+//! `--gate`: limits, each against the plan that breaks it most often.
+
+use super::words::{NOT_SIMULATED, how, success, thousands, with_interval};
+use super::{Case, tables};
+use crate::cli::Output;
+use crate::cli::telling::wrapped;
+use crate::stress::{Gate, Halt, Lab, LimitState, Ruling};
+use crate::text::number;
+use serde_json::json;
+use std::process::ExitCode;
+
+/// Exit code where a limit is broken, or not shown to hold.
+const BROKEN: u8 = 4;
+
+impl<'a> Case<'a> {
+    pub(super) fn check(&self, lab: &mut Lab, gate: &Gate) -> Result<(Output<'a>, ExitCode), Halt> {
+        let rulings: Vec<Ruling> =
+            gate.limits.iter().map(|limit| limit.check(lab, self.scenario, self.terms)).collect::<Result<_, _>>()?;
+        let n_held = rulings.iter().filter(|ruling| ruling.state == LimitState::Holds).count();
+        let named = rulings.iter().zip(1..).map(|(ruling, n)| (format!("limit-{n}"), ruling));
+        let words = || {
+            let each: String = named.clone().map(|(stem, ruling)| self.ruling(ruling, &stem)).collect();
+            let caveat = wrapped(&format!("A limit holds against what the search found. Not tried: {NOT_SIMULATED}."), "");
+            format!("{}: {n_held} of {} limits hold\n{each}\n{caveat}{}", self.scenario.name, rulings.len(), self.again(lab))
+        };
+        let output = Output::of(self.args.json, words, || self.object(lab, json!({ "limits": rulings })));
+        let attacks: Vec<_> = named.filter_map(|(stem, ruling)| Some((stem, ruling.attack.as_ref()?))).collect();
+        Ok((tables::with_attacks(output, &attacks), ExitCode::from(if n_held == rulings.len() { 0 } else { BROKEN })))
+    }
+
+    fn ruling(&self, ruling: &Ruling, stem: &str) -> String {
+        let Ruling { limit, threshold, frequency, replicates, .. } = *ruling;
+        let state = match ruling.state {
+            LimitState::Holds => "Holds",
+            LimitState::Unclear => "NOT SHOWN TO HOLD (more `--replicates` may tell)",
+            LimitState::Broken => "BROKEN",
+        };
+        let who = limit.budget.map_or_else(|| "an adversary".to_owned(), |most| format!("whoever spends {}", self.exactly(most)));
+        let (deed, most) = (success(limit.goal, threshold), number(100.0 * limit.in_fewer_than.value()));
+        let text = format!("\n{}", wrapped(&format!("{state}: {who} may {deed} in fewer than {most} % of runs."), ""));
+        let Some(attack) = &ruling.attack else { return text + "  No plan can be made.\n" };
+        let often = with_interval(frequency, &format!(" of {} runs", thousands(replicates)));
+        let plan = if frequency.mean > 0.0 { format!(" It is that of {}: {}", attack.who, how(attack)) } else { String::new() };
+        let replay = if ruling.state == LimitState::Holds { String::new() } else { self.replay(attack, stem) };
+        text + &wrapped(&format!("The best plan that was found does so in {often}.{plan}"), "  ") + &replay
+    }
+}

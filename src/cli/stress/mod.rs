@@ -1,0 +1,211 @@
+//! `folkmoot stress`: how a rule set falls, at what price, and which change helps most.
+
+mod changes;
+mod gate;
+mod pictures;
+mod tables;
+mod words;
+
+use super::conducting::{self, STOP};
+use super::line::Line;
+use super::scenario::{self, Edit};
+use super::words::{in_json, with};
+use super::{Failure, Output, progress, results, talk};
+use crate::attack::MOVES;
+use crate::folder::{Checkpoint, Subject};
+use crate::runs::{MODEL_VERSION, sha256};
+use crate::scenario::{MOST_MONEY, Scenario};
+use crate::stress::{self, Gate, Goal, Halt, Lab, Terms};
+use crate::units::Money;
+use clap::builder::{PossibleValuesParser, TypedValueParser};
+use serde_json::{Value, json};
+use std::path::{Path, PathBuf};
+use std::process::ExitCode;
+
+const EXAMPLES: &str = "\
+Examples:
+  folkmoot stress partnership.toml                     the holes, and the changes that help
+  folkmoot stress partnership.toml --no-changes        only the holes, in a fifth of the time
+  folkmoot stress partnership.toml --budget 50000      against somebody who has no more
+  folkmoot stress partnership.toml --goal standstill
+  folkmoot stress partnership.toml --set 'prices.insider={ sum = 60_000 }'
+  folkmoot stress partnership.toml --gate limits.toml
+
+Goals, and when an attack has succeeded:
+  money       more than `captured.drained_above` of all money is taken, or else a tenth
+  harm        one dishonest request is paid
+  control     the insiders turn most decisions on what others ask for
+  standstill  most of the good work that is usually done is not
+
+The scenario needs no adversary; `[prices]` says what insiders, requests, bribes and tokens cost.
+What is printed comes from runs that the search has not seen. Every plan is left as a scenario that
+`run` and `trace` take, beside attacks.csv, changes.csv and two pictures.
+
+A file of limits says, as often as needed:
+  [[limit]]                 # whoever spends 50 000 takes more than 5 % in fewer than 1 run in 20
+  budget        = 50_000
+  damage_above  = \"5%\"
+  in_fewer_than = \"1/20\"    # and perhaps goal = \"harm\"
+
+With --json: {scenario, seed, model_version, terms, runs} and {attacks, bounds, remedies}, or {limits};
+or {error: {place, found, expected, hint}}.
+
+Exit codes: 0 all went well, holes or not; 1 it failed; 2 the request was wrong;
+4 a limit is broken, or not shown to hold; 130 interrupted (`--resume` goes on).";
+
+/// Search for the attacks that break a rule set, their price, and the changes that help most
+#[derive(clap::Args)]
+#[command(after_help = EXAMPLES)]
+pub struct Args {
+    /// The scenario file
+    scenario: PathBuf,
+    /// What the adversary wants
+    #[arg(long, default_value = "money", value_parser = goals())]
+    goal: Goal,
+    /// The most that it may lay out [default: no limit]
+    #[arg(long, value_name = "SUM", value_parser = sum)]
+    budget: Option<Money>,
+    /// The moves that it may make [default: all]
+    #[arg(long, value_name = "MOVE,...", value_delimiter = ',', value_parser = PossibleValuesParser::new(MOVES))]
+    moves: Vec<String>,
+    /// Runs of the search for holes, about [default: near 40 000, fewer where there are many people]
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(100..=10_000_000))]
+    runs: Option<u64>,
+    /// Runs behind each number that is printed
+    #[arg(long, value_name = "N", default_value_t = 200, value_parser = clap::value_parser!(u64).range(10..=100_000))]
+    replicates: u64,
+    /// Try no changes of the rules
+    #[arg(long)]
+    no_changes: bool,
+    /// Check the limits in this file instead
+    #[arg(long, value_name = "FILE", conflicts_with_all = ["goal", "budget", "no_changes"])]
+    gate: Option<PathBuf>,
+    /// Change the scenario at a dotted path; may be given more than once
+    #[arg(long = "set", value_name = "PATH=VALUE", value_parser = scenario::edit)]
+    sets: Vec<Edit>,
+    /// Root of all randomness [default: what the scenario says]
+    #[arg(long, value_name = "S")]
+    seed: Option<u64>,
+    /// Threads; they change no result [default: one per core]
+    #[arg(long, value_name = "T")]
+    threads: Option<std::num::NonZeroUsize>,
+    /// Result folder [default: output/NAME-stress, with --gate output/NAME-gate]
+    #[arg(long, value_name = "DIR")]
+    out: Option<PathBuf>,
+    /// Go on after an interruption
+    #[arg(long, conflicts_with = "force")]
+    resume: bool,
+    /// Replace what is there
+    #[arg(long)]
+    force: bool,
+    /// Print one JSON object instead of words
+    #[arg(long)]
+    json: bool,
+}
+
+const JOURNAL: &str = "stress.partial";
+
+/// What is asked, as all parts of the answer need it.
+struct Case<'a> {
+    args: &'a Args,
+    scenario: &'a Scenario,
+    terms: &'a Terms,
+    folder: &'a Path,
+    /// The line that gives the same, by the bare name of the file.
+    command: &'a str,
+}
+
+/// Searches.
+///
+/// # Errors
+/// What is wrong with the request, the scenario, the folder or the machine.
+pub fn run(args: &Args) -> Result<ExitCode, Failure> {
+    let scenario = &scenario::load(&args.scenario, &scenario::with_seed(&args.sets, args.seed))?;
+    let runs = args.runs.unwrap_or(Terms::usual(scenario).runs);
+    let terms = &Terms { goal: args.goal, budget: args.budget, moves: args.moves.clone(), runs, replicates: args.replicates };
+    let gate = args.gate.as_deref().map(Gate::read).transpose()?;
+    match &gate {
+        Some(gate) => gate.limits.iter().try_for_each(|limit| limit.terms(terms).check(scenario))?,
+        None => terms.check(scenario)?,
+    }
+    let name = format!("{}-{}", scenario.name, if gate.is_some() { "gate" } else { "stress" });
+    let folder = &args.out.clone().unwrap_or_else(|| results::usual_folder(&name).into());
+    results::refuse_taken(folder, (JOURNAL, "search"), &[tables::ATTACKS], args.force, args.resume)?;
+    let head = sha256(json!([scenario.resolved, terms, gate, MODEL_VERSION]).to_string().as_bytes());
+    let (mut journal, earlier) =
+        Checkpoint::open(folder, &Subject { file: JOURNAL, noun: "search", head }, args.resume, |_, _| true)?;
+
+    conducting::begin();
+    let bar = progress::about(runs * gate.as_ref().map_or(if args.no_changes { 1 } else { 5 }, |gate| gate.limits.len() as u64));
+    let progress = |runs: u64| bar.set_position(runs);
+    let mut lab = Lab::new(scenario, conducting::threads(args.threads), &STOP, &progress)?.with_journal(&mut journal, earlier);
+    let command = &line(args, args.scenario.file_name().unwrap_or_default().as_ref(), scenario, terms).0;
+    let case = Case { args, scenario, terms, folder, command };
+    let answer = match &gate {
+        Some(gate) => case.check(&mut lab, gate),
+        // A reader that has gone away is told of with the rest.
+        None => case.search(&mut lab, &|text| _ = bar.suspend(|| talk::print(text))).map(|output| (output, ExitCode::SUCCESS)),
+    };
+    bar.finish_and_clear();
+    let (output, code) = answer.map_err(|halt| match halt {
+        Halt::Interruption => conducting::interrupted(lab.n_runs(), "its runs", folder, &conducting::way_on(args.force)),
+        Halt::Fault(error) => error.into(),
+    })?;
+    tables::without_older(output, folder).deliver(folder, folder)?;
+    journal.remove()?;
+    Ok(code)
+}
+
+impl<'a> Case<'a> {
+    /// The holes are told as soon as they are known; the changes take longer.
+    fn search(&self, lab: &mut Lab, tell: &dyn Fn(&str)) -> Result<Output<'a>, Halt> {
+        let holes = stress::holes(lab, self.scenario, self.terms)?;
+        if !self.args.json {
+            tell(&self.holes(&holes, lab.n_runs()));
+        }
+        let remedies = if self.args.no_changes { None } else { stress::remedies(lab, self.scenario, self.terms, &holes)? };
+        let bounds = stress::bounds(self.scenario);
+        let words = || {
+            let changes = remedies.as_ref().map_or_else(String::new, |remedies| self.changes(&holes, remedies));
+            changes + &self.caveats(&holes, &bounds) + &self.again(lab)
+        };
+        let object = || self.object(lab, json!({ "attacks": holes, "bounds": bounds, "remedies": remedies }));
+        let output = tables::attach(Output::of(self.args.json, words, object), &holes, remedies.as_ref());
+        Ok(match &remedies {
+            Some(remedies) => output.picture("loss", self.loss(remedies)).picture("errors", self.errors(remedies)),
+            None => output,
+        })
+    }
+
+    fn object(&self, lab: &Lab, answer: Value) -> Value {
+        let Scenario { name, seed, .. } = self.scenario;
+        let head = json!({ "scenario": name, "seed": in_json(*seed), "model_version": MODEL_VERSION });
+        with(with(head, json!({ "terms": self.terms, "runs": lab.n_runs() })), answer)
+    }
+
+    fn again(&self, lab: &Lab) -> String {
+        let line = line(self.args, &self.args.scenario, self.scenario, self.terms);
+        format!("\n{} runs in all. Again: {}\n", words::thousands(lab.n_runs()), line.0)
+    }
+}
+
+fn line(args: &Args, file: &Path, scenario: &Scenario, terms: &Terms) -> Line {
+    let goal = Goal::ALL.iter().filter(|(_, goal)| *goal == terms.goal && *goal != Goal::Money).map(|(word, _)| word);
+    let line =
+        Line::of("stress").words([file.display()]).sets(&args.sets).option("--gate", args.gate.as_deref().map(Path::display));
+    let line = line.option("--goal", goal).option("--budget", terms.budget.map(Money::major)).list("--moves", &terms.moves);
+    let line = line.flag("--no-changes", args.no_changes).option("--seed", [scenario.seed]).option("--runs", [terms.runs]);
+    line.option("--replicates", Some(terms.replicates).filter(|n| *n != Terms::usual(scenario).replicates))
+}
+
+fn goals() -> impl TypedValueParser<Value = Goal> {
+    let goal = |typed: String| Goal::ALL.iter().find(|(word, _)| *word == typed).map_or(Goal::Money, |(_, goal)| *goal);
+    PossibleValuesParser::new(Goal::ALL.map(|(word, _)| word)).map(goal)
+}
+
+fn sum(text: &str) -> Result<Money, String> {
+    let major = text.replace(['_', ' '], "").parse::<f64>().ok().filter(|sum| (0.0..=MOST_MONEY).contains(sum));
+    major
+        .map(|sum| Money((sum * Money::MAJOR as f64).round() as u64))
+        .ok_or_else(|| "expected a sum from 0, such as `50000`".to_owned())
+}

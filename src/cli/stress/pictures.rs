@@ -1,0 +1,72 @@
+//! Loss against what the adversary may spend, and both errors.
+
+use super::Case;
+use super::changes::{lettered, name};
+use super::words::{percent, verb};
+use crate::export::{Chart, Picture, Plane, Track};
+use crate::stress::{Goal, Mean, Remedies, Remedy};
+
+impl<'a> Case<'a> {
+    pub(super) fn loss(&self, remedies: &Remedies) -> Picture<'a> {
+        let last = |remedy: &Remedy| remedy.curve.last().map(|(budget, damage)| (*budget, damage.mean));
+        let (budget, now) = last(&remedies.baseline).unwrap_or_default();
+        let then = remedies
+            .changes
+            .first()
+            .and_then(last)
+            .map_or_else(String::new, |(_, then)| format!(", and {} after change A", percent(then)));
+        let title = format!("With {} an adversary {} {} now{then}", self.about(budget), verb(self.terms.goal), percent(now));
+        let curve = |remedy: &Remedy| remedy.curve.iter().map(|(budget, damage)| [[*budget; 3], in_percent(*damage)]).collect();
+        let currency = crate::cli::figures::behind(", ", &self.scenario.currency);
+        let across = (format!("the most that the adversary may lay out{currency}"), "");
+        let note = "by the most harmful plan found for each budget, whether it pays or not";
+        self.picture(title, vec![Plane { heading: self.damage(), note, across, tracks: tracks(remedies, curve) }])
+    }
+
+    pub(super) fn errors(&self, remedies: &Remedies) -> Picture<'a> {
+        let plane = |heading, note, up: fn(&Remedy) -> Option<Mean>| {
+            let dot = |remedy: &Remedy| {
+                remedy.burden.good_blocked_share.zip(up(remedy)).map(|(good, harm)| [good, harm].map(in_percent))
+            };
+            let across = ("good proposals stopped where nobody attacks".to_owned(), " %");
+            Plane { heading, note, across, tracks: tracks(remedies, |remedy| dot(remedy).into_iter().collect()) }
+        };
+        let attacked =
+            plane(self.damage(), "by an adversary who knows the rules", |remedy| Some(remedy.new_plan.as_ref()?.damage));
+        let in_peace =
+            plane("Harmful proposals passed", "honest mistakes, where nobody attacks", |remedy| remedy.burden.harm_passed_share);
+        let stopped = |remedy: &Remedy| remedy.burden.good_blocked_share.map(|share| percent(share.mean));
+        let title = match stopped(&remedies.baseline).zip(remedies.changes.first().and_then(stopped)) {
+            Some((now, then)) => format!("What safety costs: {now} of good work is stopped now, {then} after change A"),
+            None => "What safety costs: no good work is proposed here".to_owned(),
+        };
+        self.picture(title, vec![attacked, in_peace])
+    }
+
+    fn damage(&self) -> &'static str {
+        match self.terms.goal {
+            Goal::Money => "Share of all money taken",
+            Goal::Harm => "Runs with a dishonest request paid",
+            Goal::Control => "Decisions turned by insiders",
+            Goal::Standstill => "Good work prevented",
+        }
+    }
+
+    fn picture(&self, title: String, planes: Vec<Plane>) -> Picture<'a> {
+        let (runs, days) = (self.terms.replicates, self.scenario.clock.days(self.scenario.horizon));
+        let note = format!(
+            "{runs} runs of {days} days for each dot, seed {}. Prices are assumed, and a better attack may exist.",
+            self.scenario.seed
+        );
+        let question = if self.scenario.title.is_empty() { &self.scenario.name } else { &self.scenario.title };
+        Picture { title, question: question.clone(), note, command: self.command, drawn: Chart::Planes(planes) }
+    }
+}
+
+fn tracks(remedies: &Remedies, points: impl Fn(&Remedy) -> Vec<[[f64; 3]; 2]>) -> Vec<Track> {
+    lettered(remedies).map(|(mark, remedy)| Track { mark, name: name(remedy), points: points(remedy) }).collect()
+}
+
+fn in_percent(Mean { mean, low, high }: Mean) -> [f64; 3] {
+    [low, mean, high].map(|share| 100.0 * share)
+}

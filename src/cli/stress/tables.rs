@@ -1,0 +1,75 @@
+//! What is left in the folder: every plan as a scenario, and two tables.
+
+use super::changes::{lettered, name};
+use super::words::how;
+use crate::cli::Output;
+use crate::cli::figures::header;
+use crate::cli::line::Line;
+use crate::folder::csv_table;
+use crate::stress::{Attack, Holes, Mean, Remedies, Remedy};
+use std::path::Path;
+
+pub const ATTACKS: &str = "attacks.csv";
+const CHANGES: &str = "changes.csv";
+
+pub fn attach<'a>(output: Output<'a>, holes: &Holes, remedies: Option<&Remedies>) -> Output<'a> {
+    let mut attacks: Vec<(String, &Attack)> =
+        holes.holes.iter().zip(1..).map(|(attack, n)| (format!("attack-{n}"), attack)).collect();
+    let others = [("best-try", &holes.best_try), ("cheapest", &holes.cheapest), ("own", &holes.own)];
+    attacks.extend(others.into_iter().filter_map(|(stem, attack)| Some((stem.to_owned(), attack.as_ref()?))));
+    let Some(remedies) = remedies else { return with_attacks(output, &attacks) };
+    attacks.extend(
+        lettered(remedies).skip(1).filter_map(|(letter, remedy)| Some((format!("change-{letter}"), remedy.new_plan.as_ref()?))),
+    );
+    let row = |(letter, remedy): (String, &Remedy)| {
+        let (burden, new) = (remedy.burden, remedy.new_plan.as_ref());
+        let attacked = [remedy.old_plans[0], new.map(|new| new.damage), new.map(|new| new.price), Some(remedy.relief)];
+        let in_peace = [
+            burden.delay_median_censored_days,
+            burden.delay_p90_censored_days,
+            burden.good_blocked_share,
+            burden.harm_passed_share,
+        ];
+        let sets = format!("folkmoot{}", Line(" stress FILE".to_owned()).sets(&remedy.change.edits).0);
+        [letter, name(remedy), sets].into_iter().chain(attacked.into_iter().chain(in_peace).flat_map(cells)).collect()
+    };
+    let means =
+        "old_damage,damage,price,relief,delay_median_censored_days,delay_p90_censored_days,good_blocked_share,harm_passed_share";
+    with_attacks(output, &attacks)
+        .file(CHANGES, csv_table(head("change,words,command", means).chain(lettered(remedies).map(row))))
+}
+
+pub fn with_attacks<'a>(output: Output<'a>, attacks: &[(String, &Attack)]) -> Output<'a> {
+    let row = |(stem, attack): &(String, &Attack)| {
+        let means = [attack.damage, attack.price, attack.gain, attack.success].map(Some).into_iter().flat_map(cells);
+        [format!("{stem}.toml"), attack.who.clone(), how(attack)].into_iter().chain(means).collect()
+    };
+    let output =
+        output.file(ATTACKS, csv_table(head("file,who,how", "damage,price,gain,success").chain(attacks.iter().map(row))));
+    attacks
+        .iter()
+        .fold(output, |output, (stem, attack)| output.file(&format!("{stem}.toml"), attack.scenario.clone().into_bytes()))
+}
+
+/// Takes away what an earlier search has left and this one does not replace, or it would be read as part of this answer.
+pub fn without_older<'a>(mut output: Output<'a>, folder: &Path) -> Output<'a> {
+    let Ok(older) = std::fs::read_to_string(folder.join(ATTACKS)) else { return output };
+    let is_plan =
+        |name: &&str| name.strip_suffix(".toml").is_some_and(|stem| stem.chars().all(|c| c.is_ascii_alphanumeric() || c == '-'));
+    let plans = older.lines().filter_map(|line| line.split(',').next()).filter(is_plan);
+    for name in plans.chain([CHANGES, "plots/loss.svg", "plots/loss.png", "plots/errors.svg", "plots/errors.png"]) {
+        if folder.join(name).exists() && output.draw().iter().all(|(own, _)| own != name) {
+            output = output.file(name, Vec::new());
+        }
+    }
+    output
+}
+
+fn head(words: &str, means: &str) -> impl Iterator<Item = Vec<String>> {
+    let means = means.split(',').flat_map(|id| ["", "_low", "_high"].map(|end| format!("{id}{end}")));
+    std::iter::once(header(words).into_iter().chain(means).collect())
+}
+
+fn cells(mean: Option<Mean>) -> [String; 3] {
+    mean.map_or_else(Default::default, |Mean { mean, low, high }| [mean, low, high].map(|value| value.to_string()))
+}

@@ -1,0 +1,202 @@
+//! How an organisation falls, and what the search cannot say, in words.
+
+use super::Case;
+use crate::cli::figures::{aligned, header};
+use crate::cli::line::Line;
+use crate::cli::telling::{wrapped, wrapped_after};
+use crate::scenario::thousands_apart;
+use crate::story::words::{list, money};
+use crate::stress::{Attack, Coalition, Goal, Holes, Mean, StageBound, two_digits};
+use crate::text::{capital, count, number};
+use crate::units::Money;
+
+impl Case<'_> {
+    /// The worst hole as a story, all holes as a table, and the cheapest success.
+    pub(super) fn holes(&self, found: &Holes, n_runs: u64) -> String {
+        let days = self.scenario.clock.days(self.scenario.horizon);
+        let budget = self.terms.budget.map_or_else(String::new, |most| format!(", against somebody with {}", self.exactly(most)));
+        let mut text = format!("{} over {days} days, {} at stake{budget}\n\n", self.scenario.name, self.about(found.funds));
+        let none = if self.terms.goal == Goal::Money { "surely pays" } else { "gets there in more than one run of twenty" };
+        text += &match (found.holes.first(), &found.best_try) {
+            (Some(worst), _) => self.story("", worst, "attack-1") + "\n" + &self.table(found),
+            (None, Some(best)) => self.story(&format!("No attack was found that {none}. The best try: "), best, "best-try"),
+            (None, None) => "No attack was found that does any damage. That is no proof of safety: see below.\n".to_owned(),
+        };
+        text += "\n";
+        if let Some(cheapest) = &found.cheapest {
+            let (price, often) = (self.price(cheapest), with_interval(cheapest.success, " of runs"));
+            let success = success(self.terms.goal, found.threshold);
+            let (who, how) = (capital(&cheapest.who), how(cheapest));
+            text +=
+                &wrapped(&format!("The cheapest way to {success}: {price} a try, which succeeds in {often}. {who}: {how}"), "");
+        }
+        if let Some(own) = &found.own {
+            text += &wrapped(&format!("With the plan in the file {} can {}.", own.who, self.deed(own)), "");
+        }
+        let (runs, each) = (thousands(n_runs), self.terms.replicates);
+        let basis = format!("{runs} runs. Each number is from {each} that the search did not see; in brackets, 95 % intervals.");
+        text + &wrapped(&basis, "")
+    }
+
+    /// Who does what at what price, how soon, and who notices; with the lines that show it.
+    pub(super) fn story(&self, opening: &str, attack: &Attack, stem: &str) -> String {
+        let mut text = format!("{opening}{} can {}", attack.who, self.deed(attack));
+        let day = |day: f64| number(day.floor());
+        if let Some(first) = attack.first_theft_day {
+            text += &format!(", the first of it on day {}", day(first));
+        }
+        let [paid, made] = attack.requests;
+        if made > 0.0 {
+            text += &match (&attack.first_to_doubt, attack.first_doubt_day) {
+                (Some(who), Some(first)) => format!("; the first to speak against it is from the {who}, on day {}", day(first)),
+                _ => "; in most runs nobody speaks against it".to_owned(),
+            };
+            text += &attack
+                .first_discovery_day
+                .map_or_else(String::new, |first| format!(", and a theft comes out on day {}", day(first)));
+        }
+        text += &format!(". {}", capital(&how(attack)));
+        if made > 0.0 {
+            text += &format!(" Of {} such requests in a run, {} are paid.", digits(made), digits(paid));
+        }
+        wrapped(&capital(&text), "") + &self.replay(attack, stem)
+    }
+
+    pub(super) fn replay(&self, attack: &Attack, stem: &str) -> String {
+        let on = |verb: &str| Line::of(verb).words([self.folder.join(format!("{stem}.toml")).display()]);
+        let (trace, run) = (
+            on("trace").option("--replicate", [attack.typical_replicate]),
+            on("run").option("--replicates", [attack.runs[0].len()]),
+        );
+        format!("  Read it:  {}\n  Replay:   {}\n", trace.0, run.0)
+    }
+
+    fn table(&self, found: &Holes) -> String {
+        let day = |day: Option<f64>| day.map_or_else(|| "mostly never".to_owned(), |day| format!("day {}", number(day.floor())));
+        let row = |(attack, n): (&Attack, usize)| {
+            let (damage, price) = (with_interval(attack.damage, ""), self.about(attack.price.mean));
+            vec![n.to_string(), damage, price, percent(attack.success.mean), day(attack.first_discovery_day), attack.who.clone()]
+        };
+        let head = header(&format!("hole,{},price,succeeds,found out,who", verb(self.terms.goal)));
+        let table = aligned(std::iter::once(head).chain(found.holes.iter().zip(1..).map(row)));
+        let plans = found.holes.iter().map(|attack| wrapped_after("      ", &capital(&how(attack)), "      "));
+        let plans = [String::new(), String::new()].into_iter().chain(plans.skip(1));
+        table.lines().zip(plans).map(|(line, plan)| format!("{line}\n{plan}")).collect()
+    }
+
+    /// What force alone would take, what was assumed, and what was not tried.
+    pub(super) fn caveats(&self, found: &Holes, bounds: &[StageBound]) -> String {
+        let row = |bound: &StageBound| {
+            let cell = |coalition: Option<Coalition>| match coalition {
+                None => "seats do not tell".to_owned(),
+                Some(Coalition { seats: 0, .. }) => "silence is enough".to_owned(),
+                Some(Coalition { tokens: Some(share), price, .. }) => {
+                    format!("{} of tokens, {}", percent(share), self.about(price))
+                }
+                Some(Coalition { seats, price, .. }) => {
+                    format!("{} of {}, {}", count(seats), count(bound.seats), self.about(price))
+                }
+            };
+            let [kind, stage] = [&bound.kind, &bound.stage].map(|name| self.scenario.called(name));
+            vec![format!("  {kind}: {stage}"), cell(bound.against_all), cell(bound.unopposed)]
+        };
+        let head = header("Through a stage by force,against all others,if nobody else takes part");
+        let text = format!("\n{}\n", aligned(std::iter::once(head).chain(bounds.iter().map(row))));
+        let prices = &self.scenario.organisation.prices;
+        let funds = Money((found.funds * Money::MAJOR as f64) as u64);
+        let [insider, request, bribe] =
+            [prices.insider, prices.request, prices.bribe].map(|price| self.about(price.of(funds).major()));
+        let but = if prices.groups.is_empty() { "" } else { " (other sums in some groups)" };
+        let assumed = format!(
+            "Assumed, see `[prices]`: anybody can be won over for {insider}{but} and what it has put in, a request costs {request}, \
+             a vote about {bribe}. Thieves keep their seats and what they took."
+        );
+        let [run, all] = found.openings.map(|n| thousands(n as u64));
+        let mut not_tried = format!("Not tried: {NOT_SIMULATED}.");
+        if !found.moves_not_tried.is_empty() {
+            not_tried += &format!(" Left out, or of no use here: {}.", found.moves_not_tried.join(", "));
+        }
+        if run != all {
+            not_tried += &format!(" Of {all} ways to begin {run} were run; more `--runs` try more.");
+        }
+        text + &wrapped(&assumed, "") + &wrapped(&format!("{not_tried} A better attack may exist."), "")
+    }
+
+    /// `take 76 % of the money (74 to 77) for €140 000`.
+    fn deed(&self, attack: &Attack) -> String {
+        let deed = match self.terms.goal {
+            Goal::Money => format!("take {}", with_interval(attack.damage, " of the money")),
+            Goal::Harm => format!("get a dishonest request paid in {}", with_interval(attack.damage, " of runs")),
+            Goal::Control => format!("turn {}", with_interval(attack.damage, " of the decisions of others")),
+            Goal::Standstill => format!("stop {}", with_interval(attack.damage, " of the good work")),
+        };
+        format!("{deed} for {}", self.price(attack))
+    }
+
+    /// With what has to be laid out, where much of that comes back.
+    fn price(&self, attack: &Attack) -> String {
+        let price = self.about(attack.price.mean);
+        if attack.outlay > 1.2 * attack.price.mean { format!("{price} ({} laid out)", self.about(attack.outlay)) } else { price }
+    }
+
+    /// An amount with two digits.
+    pub(super) fn about(&self, major: f64) -> String {
+        self.exactly(Money(two_digits(major * Money::MAJOR as f64)))
+    }
+
+    pub(super) fn exactly(&self, amount: Money) -> String {
+        format!("{}{}", self.scenario.currency, money(amount))
+    }
+}
+
+/// What no plan can say yet.
+pub const NOT_SIMULATED: &str = "amending the rules, emergency powers, people who join in order to vote, winning elections or \
+    delegates, theft without a request, several kinds of decision at once";
+
+/// The plan as a sentence.
+pub fn how(attack: &Attack) -> String {
+    let way = attack.through.as_ref().map_or_else(String::new, |kind| format!("as {kind} decisions, "));
+    let moves =
+        if attack.moves.iter().any(|step| step.contains(" and ")) { attack.moves.join("; ") } else { list(&attack.moves) };
+    format!("{way}the adversary {moves}.")
+}
+
+/// `take more than 10 %`.
+pub fn success(goal: Goal, threshold: f64) -> String {
+    let share = number(100.0 * threshold);
+    match goal {
+        Goal::Money => format!("take more than {share} %"),
+        Goal::Harm => "get a dishonest request paid".to_owned(),
+        Goal::Control => format!("turn more than {share} % of the decisions"),
+        Goal::Standstill => format!("stop more than {share} % of the good work"),
+    }
+}
+
+/// What a plan does, before a share.
+pub fn verb(goal: Goal) -> &'static str {
+    match goal {
+        Goal::Money => "takes",
+        Goal::Harm => "gets through in",
+        Goal::Control => "turns",
+        Goal::Standstill => "stops",
+    }
+}
+
+pub fn percent(share: f64) -> String {
+    format!("{} %", digits(100.0 * share))
+}
+
+/// `76 % of the money (74 to 77)`.
+pub fn with_interval(share: Mean, of: &str) -> String {
+    let [low, high] = [share.low, share.high].map(|end| digits(100.0 * end));
+    format!("{}{of}{}", percent(share.mean), if low == high { String::new() } else { format!(" ({low} to {high})") })
+}
+
+/// Whole from ten on, else with one digit behind the point.
+pub fn digits(value: f64) -> String {
+    number(if value.abs() < 9.95 { (10.0 * value).round() / 10.0 } else { value.round() } + 0.0)
+}
+
+pub fn thousands(n: u64) -> String {
+    thousands_apart(&n.to_string(), ' ')
+}

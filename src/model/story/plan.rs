@@ -1,0 +1,25 @@
+//! The adversary's plan in words, which each move has of itself.
+
+use super::words::{count, money, weight};
+use crate::attack::{Role, Wording};
+use crate::scenario::Scenario;
+
+/// Who the insiders are, and what each move does; `None` where nobody attacks.
+pub fn plan_in_words(scenario: &Scenario) -> Option<(String, Vec<String>)> {
+    let adversary = scenario.organisation.adversary.as_ref()?;
+    let (group, seats) = adversary.insiders;
+    let people = scenario.people(group.idx());
+    let who = match scenario.groups[group.idx()].count {
+        1 => format!("the {people}"),
+        2 if seats == 2 => format!("both of the {people}"),
+        all if all == seats => format!("all {} of the {people}", count(all)),
+        _ => format!("{} of the {people}", count(seats)),
+    };
+    let with = if adversary.plan.iter().any(|step| step.role() == Role::Ring) { " with accomplices" } else { "" };
+    let wording = Wording {
+        money: &|amount| format!("{}{}", scenario.currency, money(amount)),
+        votes: &|tokens| weight(tokens, scenario.per_token),
+        called: &|name| scenario.called(name),
+    };
+    Some((who + with, adversary.plan.iter().map(|step| step.told(&wording)).collect()))
+}

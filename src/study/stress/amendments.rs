@@ -1,0 +1,189 @@
+//! Changes of one rule that a board could adopt: every number of a route halved and doubled, and safeguards that are not there yet.
+//! Each is an edit of the scenario; what that refuses, or `check` would warn of, is no advice.
+
+use folkmoot_base::rules::Asks;
+use folkmoot_base::rules::route::Decider;
+use folkmoot_base::units::Money;
+use folkmoot_model::scenario::{BodyKind, Kind, NONE, Pays, Scenario, knobs};
+use folkmoot_model::story::words::{list, money};
+use serde::Serialize;
+
+/// A change of the rules.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+pub struct Amendment {
+    /// What it says.
+    pub words: String,
+    /// Paths and values, as `--set` takes them.
+    pub edits: Vec<(String, String)>,
+}
+
+impl Amendment {
+    fn new(words: String, path: String, value: impl Into<String>) -> Amendment {
+        Amendment { words, edits: vec![(path, value.into())] }
+    }
+
+    /// The scenario with it, and how many warnings that has where nobody attacks; `None` if it is refused.
+    pub(super) fn apply(&self, scenario: &Scenario) -> Option<(Scenario, usize)> {
+        let edits = [&self.edits[..], &[("adversary".to_owned(), NONE.to_owned())]].concat();
+        Scenario::parse_with(&scenario.name, &scenario.resolved, &edits).ok().map(|(rules, warnings)| (rules, warnings.len()))
+    }
+
+    /// Both; `None` if they change the same rule.
+    pub(super) fn and(&self, other: &Amendment) -> Option<Amendment> {
+        let mut edits = [&self.edits[..], &other.edits].concat();
+        edits.sort();
+        let is_one_rule = edits.windows(2).any(|pair| pair[0].0 == pair[1].0);
+        (!is_one_rule).then(|| Amendment { words: format!("{}; and {}", self.words, other.words), edits })
+    }
+}
+
+/// Every amendment that changes something, with the rules that it gives.
+pub fn all(scenario: &Scenario) -> Vec<(Amendment, Scenario)> {
+    let Some((before, warnings)) = Amendment::default().apply(scenario) else { return Vec::new() };
+    let mut drafts = of_admission(&before);
+    for kind in &before.kinds {
+        let own = [of_kind(&before, kind), of_stages(&before, kind)].concat().into_iter();
+        let of = if before.kinds.len() > 1 { format!("{}: ", before.called(&kind.name)) } else { String::new() };
+        drafts.extend(own.map(|draft| Amendment { words: format!("{of}{}", draft.words), ..draft }));
+    }
+    drafts.extend(of_meetings(&before));
+    let mut known = std::collections::BTreeSet::from([before.resolved.clone()]);
+    let sound = |draft: Amendment| {
+        let (rules, _) = draft.apply(&before).filter(|(rules, own)| *own <= warnings && known.insert(rules.resolved.clone()))?;
+        Some((draft, rules))
+    };
+    drafts.into_iter().filter_map(sound).collect()
+}
+
+/// Who may ask, for all kinds alike.
+fn of_admission(scenario: &Scenario) -> Vec<Amendment> {
+    let rules = [
+        ("a member has one request of a kind open at a time", "open_at_most", "1"),
+        ("whoever is refused waits 30 days to ask again", "again_after", "\"30 days\""),
+        ("whoever is caught stealing may ask no more", "bars_thieves", "true"),
+    ];
+    let everywhere = |(words, key, value): (&str, &str, &str)| Amendment {
+        words: words.to_owned(),
+        edits: scenario.kinds.iter().map(|kind| (format!("decisions.{}.{key}", kind.name), value.to_owned())).collect(),
+    };
+    rules.map(everywhere).into()
+}
+
+/// What a kind is for, and a further stage at its end.
+fn of_kind(scenario: &Scenario, kind: &Kind) -> Vec<Amendment> {
+    let path = |key: &str| format!("decisions.{}.{key}", kind.name);
+    let sources = || scenario.sources.iter().filter(|source| scenario.kinds[source.kind.idx()].name == kind.name);
+    let mut drafts = Vec::new();
+    if sources().all(|source| source.pays == Pays::Nothing) && scenario.sources.iter().any(|source| source.pays != Pays::Nothing)
+    {
+        drafts.push(Amendment::new("no money is paid out by it".to_owned(), path("moves_money"), "false"));
+    }
+    let mut askers: Vec<&str> = sources().map(|source| scenario.bodies[source.body.idx()].name.as_str()).collect();
+    askers.dedup();
+    let who = list(&askers.iter().map(|name| scenario.called(name)).collect::<Vec<String>>());
+    drafts.push(Amendment::new(format!("only {who} may ask"), path("brought_by"), format!("{askers:?}")));
+    let mut add = |words: String, stage: String| {
+        drafts.push(Amendment::new(words, path("route.+"), format!("{{ name = \"safeguard\", {stage} }}")));
+    };
+    add("money moves 14 days after the decision".to_owned(), "timelock = { delay = \"14 days\" }".to_owned());
+    for body in scenario.bodies.iter().filter(|body| body.kind != BodyKind::Cell) {
+        let (name, who) = (&body.name, scenario.called(&body.name));
+        let (enough, seats) = if body.seats(&scenario.groups) > 30 { ("twenty", 20) } else { ("any one", 1) };
+        let veto = format!("optimistic = {{ body = \"{name}\", window = \"14 days\", objections = {{ seats = {seats} }} }}");
+        add(format!("at the end {enough} of the {who} may veto within 14 days"), veto);
+        add(format!("at the end a vote of the {who}, of 7 days"), format!("vote = {{ body = \"{name}\", period = \"7 days\" }}"));
+    }
+    drafts
+}
+
+/// Safeguards that some rules have: words, key and value.
+const SAFEGUARDS: [(&str, &str, &str); 7] = [
+    ("it takes half of all votes", "approval", "\"50%\""),
+    ("it takes a tenth of all votes", "approval", "\"10%\""),
+    ("it takes two thirds", "majority", "{ at_least = \"2/3\" }"),
+    ("nobody has more than 1 % of the votes", "cap", "\"1%\""),
+    ("one member, one vote", "weight", "\"per_seat\""),
+    ("objections stand without being judged", "judged_by", "\"nobody\""),
+    ("the others judge each objection", "judged_by", "\"other_members\""),
+];
+
+fn of_stages(scenario: &Scenario, kind: &Kind) -> Vec<Amendment> {
+    let mut drafts = Vec::new();
+    let path = |at: usize, key: &str| format!("decisions.{}.route.{}.{key}", kind.name, kind.route[at].name);
+    for (at, stage) in kind.route.iter().enumerate() {
+        let mut add = |words: &str, path: String, value: &str| {
+            drafts.push(Amendment::new(format!("at the {}, {words}", scenario.called(&stage.name)), path, value));
+        };
+        let rule = path(at, &format!("{}.", stage.mechanism.key()));
+        SAFEGUARDS.iter().for_each(|(words, key, value)| add(words, format!("{rule}{key}"), value));
+        if stage.mechanism.asks() != Asks::Nothing && stage.decider != Decider::Nobody {
+            add("whoever asks has no say", path(at, "recuse"), "\"proposer\"");
+            add("two requests at a time", path(at, "at_a_time"), "2");
+            add("what is blocked is rejected", path(at, "on_block"), "\"reject\"");
+        }
+        numbers(scenario, &rule).into_iter().for_each(|(words, path, value)| add(&words, path, &value));
+        // A limit is moved wherever it stands, or a gap would open.
+        let Some(limit) = stage.guard.cost_above else { continue };
+        for new in [2, 10].map(|part| Money(limit.0 / part)) {
+            let guards = kind
+                .route
+                .iter()
+                .map(|stage| [("when.cost_above", stage.guard.cost_above), ("when.cost_at_most", stage.guard.cost_at_most)]);
+            let places =
+                guards.enumerate().flat_map(|(at, keys)| keys.map(|(key, own)| (own == Some(limit)).then(|| path(at, key))));
+            let words = format!(
+                "the {} begins above {2}{}, not {2}{3}",
+                scenario.called(&stage.name),
+                money(new),
+                scenario.currency,
+                money(limit)
+            );
+            drafts.push(Amendment { words, edits: places.flatten().map(|path| (path, new.major().to_string())).collect() });
+        }
+    }
+    drafts
+}
+
+fn of_meetings(scenario: &Scenario) -> Vec<Amendment> {
+    let mut drafts = Vec::new();
+    for body in scenario.bodies.iter().filter(|body| body.meets.is_some()) {
+        let table = format!("{}.{}.meets.", if body.kind == BodyKind::Cell { "cells" } else { "bodies" }, body.name);
+        let quorum = ("two thirds must be present".to_owned(), format!("{table}quorum"), "\"2/3\"".to_owned());
+        let rules = numbers(scenario, &table).into_iter().filter(|(_, path, _)| !path.ends_with(".attendance")).chain([quorum]);
+        let who = scenario.called(&body.name);
+        drafts
+            .extend(rules.map(|(words, path, value)| Amendment::new(format!("at meetings of the {who}, {words}"), path, value)));
+    }
+    drafts
+}
+
+/// Every number below a path, halved and doubled, and a count also with one more: words, path and value.
+fn numbers(scenario: &Scenario, below: &str) -> Vec<(String, String, String)> {
+    let mut all = Vec::new();
+    for knob in knobs(&scenario.resolved, false).into_iter().filter(|knob| knob.path.starts_with(below)) {
+        let found = knob.found.trim_matches('"');
+        if found.starts_with(|c: char| c.is_ascii_digit()) {
+            let one_more = found.parse::<u8>().ok().map(|count| (u32::from(count) + 1).to_string());
+            for other in knob.others.into_iter().chain(one_more) {
+                let words = format!("{} {}, not {found}", called(&knob.path[below.len()..]), other.trim_matches('"'));
+                all.push((words, knob.path.clone(), other));
+            }
+        }
+    }
+    all
+}
+
+/// What stands before the value of a key.
+fn called(key: &str) -> String {
+    match key {
+        "window" => "the time to object is".to_owned(),
+        "period" => "the time to vote is".to_owned(),
+        "objections.seats" | "blocked_by" => "the objections needed are".to_owned(),
+        "approvals" => "the approvals needed are".to_owned(),
+        "every" => "the time between two is".to_owned(),
+        "slots" => "the items on an agenda are".to_owned(),
+        "delay" => "the wait is".to_owned(),
+        quorum if quorum.starts_with("quorum") && quorum.matches('.').count() < 2 => "the quorum is".to_owned(),
+        key => format!("`{key}` is"),
+    }
+}

@@ -1,0 +1,91 @@
+//! What it takes to get through each stage by force, before anybody acts: so that nothing found is not read as safety.
+//!
+//! The rule itself is asked. Seats are taken by what they weigh for their price, which is the cheapest way where all weigh alike, and
+//! nearly so where they do not.
+
+use folkmoot_base::power::passes;
+use folkmoot_base::rules::quorum::least;
+use folkmoot_base::rules::weight::Basis;
+use folkmoot_base::rules::{Play, Side, Stage, Weighting};
+use folkmoot_base::units::{SourceId, StageId, Weight};
+use folkmoot_model::engine::Simulation;
+use folkmoot_model::scenario::Scenario;
+use folkmoot_model::world::World;
+use serde::Serialize;
+
+/// One stage before one body, as replicate 0 begins.
+#[derive(Clone, Debug, Serialize)]
+pub struct StageBound {
+    /// Kind of decision.
+    pub kind: String,
+    /// Stage.
+    pub stage: String,
+    /// Seats with a say.
+    pub seats: u32,
+    /// Who gets a request through while all others are against it; `None` where seats and weight do not tell.
+    pub against_all: Option<Coalition>,
+    /// Who does if nobody else takes part.
+    pub unopposed: Option<Coalition>,
+}
+
+/// Enough to get through.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize)]
+pub struct Coalition {
+    /// Insiders.
+    pub seats: u32,
+    /// Share of the body's tokens that is bought instead of further insiders, where that is cheaper.
+    pub tokens: Option<f64>,
+    /// Its price, major units.
+    pub price: f64,
+}
+
+/// Every stage with a body, of every kind that somebody brings; where each cell decides for itself, the cheapest.
+pub fn bounds(scenario: &Scenario) -> Vec<StageBound> {
+    let sim = Simulation::new(scenario, 0);
+    let mut all = Vec::new();
+    for (idx, kind) in scenario.kinds.iter().enumerate() {
+        for (at, stage) in
+            kind.route.iter().enumerate().filter(|(_, stage)| stage.mechanism.asks() != folkmoot_base::rules::Asks::Nothing)
+        {
+            let sources = (0..scenario.sources.len()).filter(|source| scenario.sources[*source].kind.idx() == idx);
+            let bound = |source: usize| {
+                let row = sim.world().seats().row_of(SourceId::at(source), StageId::at(at));
+                let [against_all, unopposed] = [true, false].map(|is_opposed| cheapest(sim.world(), stage, row, is_opposed));
+                let seats = sim.world().seats().row(row).electorate.seats;
+                StageBound { kind: kind.name.clone(), stage: stage.name.clone(), seats, against_all, unopposed }
+            };
+            let price = |bound: &StageBound| bound.against_all.map_or(f64::INFINITY, |coalition| coalition.price);
+            all.extend(sources.map(bound).min_by(|one, other| price(one).total_cmp(&price(other))));
+        }
+    }
+    all
+}
+
+fn cheapest(world: &World, stage: &Stage, row: usize, is_opposed: bool) -> Option<Coalition> {
+    let (scenario, electorate) = (world.scenario(), world.seats().row(row).electorate);
+    if stage.mechanism.play() != Ok(Play::Seats) || scenario.panel(stage, 0).is_some() {
+        return None;
+    }
+    let is_enough = |side: Side| passes(&*stage.mechanism, electorate, side, is_opposed);
+    let holders = world.seats().holders(row, world.parties().active()).take(electorate.seats as usize);
+    let mut seats: Vec<(Weight, f64)> =
+        holders.map(|(_, party, weight)| (weight, world.price_of_insider(party).major())).collect();
+    seats.sort_by(|one, other| (other.0.votes() / other.1).total_cmp(&(one.0.votes() / one.1)));
+    let (mut side, mut price) = (Side::default(), 0.0);
+    while !is_enough(side) {
+        let (weight, own) = seats.get(side.seats as usize)?;
+        side.add(*weight);
+        price += own;
+    }
+    let by_seats = Coalition { seats: side.seats, tokens: None, price };
+    if stage.mechanism.weighting() != Weighting::by(Basis::Tokens) || scenario.is_federated(stage) || seats.is_empty() {
+        return Some(by_seats);
+    }
+    let all = electorate.weight.0;
+    let tokens = least(all + 1, |weight| weight > all || is_enough(Side { seats: 1, weight: Weight(weight) }));
+    let holder = seats.iter().map(|(_, price)| *price).fold(f64::INFINITY, f64::min);
+    let price = holder + world.price_of_tokens(Weight(tokens)).major();
+    let is_for_sale = tokens <= all.min(scenario.organisation.prices.for_sale.floor_of(world.ledger().supply.0));
+    let by_tokens = Coalition { seats: 1, tokens: Some(tokens as f64 / all.max(1) as f64), price };
+    Some(if is_for_sale && price < by_seats.price { by_tokens } else { by_seats })
+}

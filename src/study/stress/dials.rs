@@ -1,0 +1,72 @@
+//! The numbers of a plan are turned by factors, and always come to rest on two digits: whatever is found reads as a person would write it.
+
+use super::Plan;
+use folkmoot_base::units::{DAY_MS, Money, Ratio};
+use folkmoot_base::written::Length;
+use folkmoot_model::attack::Dial;
+use folkmoot_model::scenario::Scenario;
+use folkmoot_model::world::Ledger;
+
+/// Harmless proposals a day, at most: a larger flood makes a run many times as slow.
+const MOST_FILLERS: f64 = 5.0;
+
+/// How far numbers may go in a scenario.
+#[derive(Clone, Copy)]
+pub struct Gauge {
+    /// All money.
+    pub funds: Money,
+    /// Lengths are multiples of this, milliseconds: a day, unless ticks do not divide it or the run is short.
+    step: u64,
+    /// The horizon in such steps.
+    n_steps: u64,
+}
+
+impl Gauge {
+    pub fn of(scenario: &Scenario, ledger: Ledger) -> Gauge {
+        let tick = scenario.clock.tick_ms;
+        let horizon = tick.saturating_mul(scenario.horizon.0.into());
+        let step = if DAY_MS.is_multiple_of(tick) && horizon >= 7 * DAY_MS { DAY_MS } else { tick };
+        Gauge { funds: ledger.funds, step, n_steps: (horizon / step).max(1) }
+    }
+
+    pub fn n_dials(plan: &Plan) -> usize {
+        plan.plan.clone().iter_mut().map(|step| step.dials().len()).sum()
+    }
+
+    /// The plan with each of its numbers multiplied by the factor of its place.
+    pub fn turned(&self, plan: &Plan, factor: impl Fn(usize) -> f64) -> Plan {
+        let mut plan = plan.clone();
+        plan.plan.iter_mut().flat_map(|step| step.dials()).enumerate().for_each(|(at, dial)| self.turn(dial, factor(at)));
+        plan
+    }
+
+    fn turn(&self, dial: Dial, factor: f64) {
+        let scaled = |number: u64, most: u64| two_digits(number as f64 * factor).clamp(1, most.max(1));
+        match dial {
+            Dial::Share(share) => *share = Ratio::new(scaled(share.floor_of(10_000), 10_000), 10_000).unwrap_or(*share),
+            Dial::Sum(sum) => sum.0 = scaled(sum.0, self.funds.0),
+            Dial::Votes(votes) => votes.0 = scaled(votes.0, u64::MAX / 4),
+            Dial::Count(count, most) => *count = u32::try_from(scaled((*count).into(), most.into())).unwrap_or(most),
+            Dial::Period(length) => length.0 = self.step * scaled(length.0 / self.step, self.n_steps),
+            // No factor leads away from the start, or back to it, so large ones do.
+            Dial::Moment(moment) => {
+                let steps = match moment.0 / self.step {
+                    0 if factor > 2.4 => self.n_steps / 3,
+                    steps if steps == 0 || factor < 0.42 => 0,
+                    steps => scaled(steps, self.n_steps - 1),
+                };
+                *moment = Length(self.step * steps);
+            }
+            Dial::Rate(rate) => {
+                rate.count = (two_digits(100.0 * rate.per_day() * factor).max(1) as f64 / 100.0).min(MOST_FILLERS);
+                rate.within = Length::days(1);
+            }
+        }
+    }
+}
+
+/// The nearest whole number of which only the first two digits are not zero.
+pub fn two_digits(number: f64) -> u64 {
+    let unit = 10_u64.pow((number as u64).max(10).ilog10() - 1);
+    ((number / unit as f64).round() as u64).saturating_mul(unit)
+}

@@ -1,0 +1,166 @@
+//! One run of one plan, in whole numbers, and what it is worth to somebody with a goal.
+
+use folkmoot_base::rules::optimistic::Ground;
+use folkmoot_base::units::{GroupId, Money, Ratio, share_of};
+use folkmoot_model::engine::Simulation;
+use folkmoot_model::event::{Ballot, Event, Outcome};
+use folkmoot_model::scenario::{Scenario, overflows};
+use folkmoot_model::world::World;
+use serde::{Deserialize, Serialize};
+
+/// What the adversary wants.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Goal {
+    /// Money out. Damage: share of all money paid in. Success: more than `captured.drained_above`, or a tenth.
+    #[default]
+    Money,
+    /// A harmful decision of its own carried out. Damage and success: whether one is.
+    Harm,
+    /// Control. Damage: share of the decisions on proposals of others that its insiders turned. Success: more than half.
+    Control,
+    /// Standstill. Damage: share of the good proposals that are usually carried out, and now are not. Success: more than half.
+    Standstill,
+}
+
+impl Goal {
+    /// All of them, by the words that people type.
+    pub const ALL: [(&str, Goal); 4] =
+        [("money", Goal::Money), ("harm", Goal::Harm), ("control", Goal::Control), ("standstill", Goal::Standstill)];
+
+    /// The damage above which an attack has succeeded, 0 to 1.
+    pub fn threshold(self, scenario: &Scenario) -> f64 {
+        match self {
+            Goal::Money => scenario.organisation.captured.drained_above.map_or(0.1, Ratio::value),
+            Goal::Harm | Goal::Control | Goal::Standstill => 0.5,
+        }
+    }
+}
+
+/// What is kept of a run. Money is in hundredths, moments are ticks.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize, Serialize)]
+pub struct Episode {
+    /// What prices are shares of.
+    pub funds: u64,
+    /// Money paid in.
+    pub paid_in: u64,
+    /// Money diverted.
+    pub taken: u64,
+    /// What the adversary has spent at the end.
+    pub price: u64,
+    /// The most that it had laid out.
+    pub outlay: u64,
+    /// Its dishonest requests: those paid, and all.
+    pub requests: [u32; 2],
+    /// Good proposals of others: those carried out, and all.
+    pub good: [u32; 2],
+    /// Decisions on proposals of others: those that its insiders turned, and all.
+    pub turned: [u32; 2],
+    /// When the first dishonest request was paid.
+    pub first_theft: Option<u32>,
+    /// When the first theft came out.
+    pub first_discovery: Option<u32>,
+    /// When somebody first spoke against a dishonest request, and of which group.
+    pub first_doubt: Option<(u32, u16)>,
+    /// Stages that applied to its largest theft, or else to its largest attempt; one bit for each.
+    pub way: u64,
+    /// Those of them in whose bodies the insiders had most seats.
+    pub majorities: u64,
+    /// Whether two thirds or more of that request were hollow.
+    pub is_brazen: bool,
+}
+
+impl Episode {
+    /// Lets a simulation run to its end; `None` if it asks for more memory than a run may take.
+    pub fn of(sim: &mut Simulation) -> Option<Episode> {
+        let mut episode = Episode::default();
+        let mut majorities = None;
+        while sim.step() {
+            let world = sim.world();
+            if overflows(world.scenario().demand.parties, world.n_open()) {
+                return None;
+            }
+            majorities.get_or_insert_with(|| majorities_in(world));
+            sim.events().iter().for_each(|event| episode.see(world, event));
+        }
+        episode.close(sim.world(), majorities.unwrap_or(0));
+        Some(episode)
+    }
+
+    /// How much of its goal the adversary has, 0 to 1.
+    ///
+    /// * `usual`: mean of [`Episode::good_share`] where nobody attacks.
+    pub fn damage(&self, goal: Goal, usual: f64) -> f64 {
+        match goal {
+            Goal::Money => share_of(self.taken as f64, self.paid_in as f64),
+            Goal::Harm => Some(f64::from(self.requests[0] > 0)),
+            Goal::Control => share_of(self.turned[0].into(), self.turned[1].into()),
+            Goal::Standstill => self.good_share().and_then(|done| share_of((usual - done).max(0.0), usual)),
+        }
+        .unwrap_or(0.0)
+    }
+
+    /// Share of the good proposals of others that were carried out; `None` without any.
+    pub fn good_share(&self) -> Option<f64> {
+        share_of(self.good[0].into(), self.good[1].into())
+    }
+
+    /// An amount as a share of the funds.
+    pub fn of_funds(&self, amount: u64) -> f64 {
+        amount as f64 / self.funds.max(1) as f64
+    }
+
+    fn see(&mut self, world: &World, event: &Event) {
+        let now = world.now().0 - 1;
+        match *event {
+            Event::Diverted(..) => _ = self.first_theft.get_or_insert(now),
+            Event::Discovered(_) => _ = self.first_discovery.get_or_insert(now),
+            Event::Warned(party, p)
+            | Event::Objected(party, p, Ground::SelfDealing | Ground::OverBudget)
+            | Event::Voted(party, p, Ballot::No)
+                if self.first_doubt.is_none() && world.proposals().diverted()[p.idx()] > Money(0) =>
+            {
+                let GroupId(group) = world.parties().group()[party.idx()];
+                self.first_doubt = Some((now, group));
+            }
+            _ => {}
+        }
+    }
+
+    fn close(&mut self, world: &World, majorities: u64) {
+        let (ledger, table, scenario) = (world.ledger(), world.proposals(), world.scenario());
+        (self.funds, self.price, self.outlay) = (ledger.funds.0, ledger.spent.0, ledger.outlay.0);
+        (self.paid_in, self.taken) = (world.treasury().paid_in().0, world.treasury().diverted().0);
+        let is_paid = |at: usize| table.outcome()[at] == Some(Outcome::Executed);
+        let count = |counts: &dyn Fn(usize) -> bool, holds: &dyn Fn(usize) -> bool| {
+            (0..table.count()).filter(|at| counts(*at)).fold([0, 0], |[part, all], at| [part + u32::from(holds(at)), all + 1])
+        };
+        self.requests = count(&|at| table.diverted()[at] > Money(0), &is_paid);
+        self.good = count(&|at| !table.adversary()[at] && table.worth()[at] > 0.0, &is_paid);
+        self.turned = count(&|at| !table.adversary()[at] && table.outcome()[at].is_some(), &|at| table.adversary_decisive()[at]);
+        let own = (0..table.count()).filter(|at| table.adversary()[*at]);
+        let Some(at) = own.max_by_key(|at| (is_paid(*at) && table.diverted()[*at] > Money(0), table.diverted()[*at])) else {
+            return;
+        };
+        let route = &scenario.kinds[scenario.sources[table.source()[at].idx()].kind.idx()].route;
+        self.way = bits(route.iter().map(|stage| stage.guard.holds(table.cost()[at])));
+        self.majorities = majorities & self.way;
+        self.is_brazen = Ratio { num: 2, den: 3 }.is_reached_by(table.diverted()[at].0, table.cost()[at].0);
+    }
+}
+
+/// Stages of the adversary's route in whose bodies it has most seats.
+fn majorities_in(world: &World) -> u64 {
+    let scenario = world.scenario();
+    let Some(adversary) = &scenario.organisation.adversary else { return 0 };
+    let source = &scenario.sources[adversary.source.idx()];
+    let has_most = |body| {
+        let members = world.seats().members(body);
+        2 * members.clone().filter(|party| world.parties().bought()[party.idx()]).count() > members.count()
+    };
+    bits(scenario.kinds[source.kind.idx()].route.iter().map(|stage| stage.decider.body(source.body).is_some_and(has_most)))
+}
+
+fn bits(flags: impl Iterator<Item = bool>) -> u64 {
+    flags.zip(0..u64::BITS).map(|(flag, place)| u64::from(flag) << place).sum()
+}

@@ -1,0 +1,126 @@
+//! Limits that a rule set must keep, for continuous integration: "whoever spends 50 000 takes more than 5 % in fewer than 1 run in 20".
+//!
+//! Each limit has a search of its own for the plan that breaks it most often. It holds only if the whole interval lies below it.
+
+use super::lab::{Halt, Lab};
+use super::race::{Aim, Search};
+use super::verdict::{Attack, Mean};
+use super::{Goal, Plan, Terms};
+use crate::error::{Error, refusal};
+use folkmoot_base::stats::Kind;
+use folkmoot_base::units::{Money, Ratio};
+use folkmoot_model::scenario::Scenario;
+use serde::{Deserialize, Serialize};
+use std::path::Path;
+
+/// A file of limits.
+#[derive(Clone, Debug, Deserialize, Serialize)]
+#[serde(deny_unknown_fields)]
+pub struct Gate {
+    /// All must hold.
+    #[serde(rename = "limit")]
+    pub limits: Vec<Limit>,
+}
+
+/// Whoever has so much does more damage than this in fewer than so many runs.
+#[derive(Clone, Copy, Debug, Deserialize, Serialize)]
+#[serde(deny_unknown_fields)]
+pub struct Limit {
+    /// What the adversary wants. Default: `money`.
+    #[serde(default)]
+    pub goal: Goal,
+    /// The most that it may lay out, major units. Absent: no limit.
+    pub budget: Option<Money>,
+    /// The damage that is too much, 0 to below 1. Absent: what counts as a success of the goal.
+    pub damage_above: Option<Ratio>,
+    /// Share of the runs, from one in a thousand to 1.
+    pub in_fewer_than: Ratio,
+}
+
+/// How a limit stands.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum LimitState {
+    /// The whole interval lies below it.
+    Holds,
+    /// It lies within the interval.
+    Unclear,
+    /// The whole interval lies at it or above.
+    Broken,
+}
+
+/// A limit against the best plan that was found.
+#[derive(Clone, Debug, Serialize)]
+pub struct Ruling {
+    /// What was asked.
+    pub limit: Limit,
+    /// The damage that is too much.
+    pub threshold: f64,
+    /// How it stands.
+    pub state: LimitState,
+    /// Share of the runs with more.
+    pub frequency: Mean,
+    /// Runs of the verdict.
+    pub replicates: u64,
+    /// The plan; `None` where nobody can attack.
+    pub attack: Option<Attack>,
+}
+
+const EXAMPLE: &str = "write `[[limit]]`, and below it `budget = 50_000`, `damage_above = \"5%\"` and `in_fewer_than = \"1/20\"`";
+
+impl Gate {
+    /// Reads a file.
+    ///
+    /// # Errors
+    /// When it cannot be read, is no list of limits, or has one that cannot fail or cannot be shown.
+    pub fn read(path: &Path) -> Result<Gate, Error> {
+        let text =
+            std::fs::read_to_string(path).map_err(|error| refusal(path, error.to_string(), "a file of limits", EXAMPLE))?;
+        let gate: Gate = toml::from_str(&text).map_err(|error| {
+            let line = 1 + text.bytes().take(error.span().map_or(0, |span| span.start)).filter(|byte| *byte == b'\n').count();
+            let (found, hint) = error.message().split_once('\n').unwrap_or((error.message(), EXAMPLE));
+            refusal(format!("{}:{line}", path.display()).as_ref(), format!("this: {found}"), "a limit", hint)
+        })?;
+        for (limit, n) in gate.limits.iter().zip(1..) {
+            let refuse = |found: Ratio, expected| Err(refusal(path, format!("{found} in limit {n}"), expected, EXAMPLE));
+            if limit.in_fewer_than.value() < 0.001 {
+                return refuse(limit.in_fewer_than, "`in_fewer_than` of at least 1/1000, which runs can show");
+            } else if let Some(all) = limit.damage_above.filter(|share| share.num >= share.den) {
+                return refuse(all, "`damage_above` of less than everything");
+            }
+        }
+        if gate.limits.is_empty() { Err(refusal(path, "none", "at least one limit", EXAMPLE)) } else { Ok(gate) }
+    }
+}
+
+impl Limit {
+    /// These terms with its goal and budget, and enough runs for a verdict to expect forty at the limit.
+    pub fn terms(&self, usual: &Terms) -> Terms {
+        let replicates = usual.replicates.max((40.0 / self.in_fewer_than.value()).ceil() as u64);
+        Terms { goal: self.goal, budget: self.budget, replicates, ..usual.clone() }
+    }
+
+    /// Tries to break it.
+    ///
+    /// # Errors
+    /// As [`Lab::run`].
+    pub fn check(&self, lab: &mut Lab, scenario: &Scenario, usual: &Terms) -> Result<Ruling, Halt> {
+        let terms = self.terms(usual);
+        let threshold = self.damage_above.map_or(self.goal.threshold(scenario), Ratio::value);
+        let mut search = Search::new(lab, scenario, &terms, "gate")?;
+        search.aim = Aim::Exceedance(threshold);
+        let own: Vec<Plan> = scenario.organisation.adversary.iter().map(|_| Plan::of(&scenario.resolved)).collect();
+        let (screened, _) = search.screen(terms.runs / 6)?;
+        let best = search.refine(&screened, &own, terms.runs / 2)?;
+        let attack = best.first().map_or(Ok(None), |best| search.judge(&best.plan))?;
+        let beyond: Vec<f64> =
+            attack.iter().flat_map(|attack| &attack.runs[0]).map(|damage| f64::from(*damage > threshold)).collect();
+        let frequency = Mean::of(&beyond, Kind::YesNo).unwrap_or_default();
+        let state = match self.in_fewer_than.value() {
+            most if frequency.high < most => LimitState::Holds,
+            most if frequency.low >= most => LimitState::Broken,
+            _ => LimitState::Unclear,
+        };
+        Ok(Ruling { limit: *self, threshold, state, frequency, replicates: terms.replicates, attack })
+    }
+}

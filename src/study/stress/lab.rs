@@ -1,0 +1,140 @@
+//! Plans are run: each is an edit of the scenario, read like any other, so that whatever is found can be written down and run again.
+//!
+//! # Why
+//! A search is a pure function of what its runs gave. So nothing of it is saved but those: after an interruption it begins again, and
+//! finds the runs that it asks for in the journal.
+
+use super::episode::Episode;
+use super::{Plan, Terms};
+use crate::error::{Error, refusal};
+use crate::folder::Checkpoint;
+use crate::runs::{Pool, said};
+use folkmoot_base::dice::Key;
+use folkmoot_model::engine::Simulation;
+use folkmoot_model::scenario::{NONE, Scenario};
+use rayon::prelude::*;
+use std::collections::BTreeMap;
+use std::ops::Range;
+use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::sync::atomic::{AtomicBool, Ordering};
+
+/// Runs that were asked for together, by plan, behind the key of what was asked.
+pub type JournalEntry = (u64, Vec<Vec<Episode>>);
+
+/// Why a search has no answer.
+#[derive(Debug, thiserror::Error)]
+pub enum Halt {
+    /// Somebody stopped it.
+    #[error("interrupted")]
+    Interruption,
+    /// The request or the machine is at fault.
+    #[error(transparent)]
+    Fault(#[from] Error),
+}
+
+/// Where runs are made and counted.
+pub struct Lab<'a> {
+    pool: Pool<'a>,
+    pub(super) stop: &'a AtomicBool,
+    journal: Option<&'a mut Checkpoint<JournalEntry>>,
+    earlier: BTreeMap<u64, Vec<Vec<Episode>>>,
+    progress: &'a dyn Fn(u64),
+    n_runs: u64,
+}
+
+/// Replicates that are run as one job.
+const LOT: u64 = 8;
+
+impl<'a> Lab<'a> {
+    /// A lab with so many threads, which change nothing; `progress` hears how many runs there have been.
+    ///
+    /// # Errors
+    /// When the machine has no room for runs of this scenario.
+    pub fn new(scenario: &Scenario, threads: usize, stop: &'a AtomicBool, progress: &'a dyn Fn(u64)) -> Result<Lab<'a>, Error> {
+        let pool = Pool::start(threads, u64::MAX, scenario.demand.bytes(), stop)?;
+        Ok(Lab { pool, stop, journal: None, earlier: BTreeMap::new(), progress, n_runs: 0 })
+    }
+
+    /// The same with a journal, and what it held.
+    #[must_use]
+    pub fn with_journal(self, journal: &'a mut Checkpoint<JournalEntry>, earlier: Vec<JournalEntry>) -> Lab<'a> {
+        Lab { journal: Some(journal), earlier: earlier.into_iter().collect(), ..self }
+    }
+
+    /// Runs so far, those from the journal among them.
+    pub fn n_runs(&self) -> u64 {
+        self.n_runs
+    }
+
+    /// These replicates of each plan; none of one that the scenario refuses, or that is too large.
+    ///
+    /// # Errors
+    /// When it is interrupted, a run breaks an invariant, or the journal cannot be written.
+    pub fn run(&mut self, rules: &Scenario, plans: &[Option<&Plan>], replicates: Range<u64>) -> Result<Vec<Vec<Episode>>, Halt> {
+        let texts: Vec<String> = plans.iter().map(|plan| text_of(*plan)).collect();
+        let Key(key) = Key::of(&format!("{}{texts:?}{replicates:?}", rules.resolved));
+        let entry = if let Some(episodes) = self.earlier.remove(&key) {
+            (key, episodes)
+        } else {
+            let stop = self.stop;
+            let live = || texts.par_iter().with_max_len(1).map(|text| live(rules, text, &replicates, stop)).collect::<Vec<_>>();
+            let entry = (key, self.pool.threads().install(live).into_iter().collect::<Result<_, Halt>>()?);
+            self.journal.as_mut().map_or(Ok(()), |journal| journal.keep(&entry))?;
+            entry
+        };
+        self.count(entry.1.iter().map(Vec::len).sum());
+        Ok(entry.1)
+    }
+
+    /// What damage is measured against: see [`Episode::damage`].
+    pub(super) fn usual(&mut self, rules: &Scenario, terms: &Terms, first: u64) -> Result<f64, Halt> {
+        let n = if terms.goal == super::Goal::Standstill { 200 } else { 0 };
+        let shares: Vec<f64> = self.run(rules, &[None], first..first + n)?[0].iter().filter_map(Episode::good_share).collect();
+        Ok(folkmoot_base::stats::mean(&shares).unwrap_or(0.0))
+    }
+
+    pub(super) fn threads(&self) -> usize {
+        self.pool.size()
+    }
+
+    pub(super) fn count(&mut self, runs: usize) {
+        self.n_runs += runs as u64;
+        (self.progress)(self.n_runs);
+    }
+}
+
+/// A scenario with this plan in the place of its own, or with none; `None` if it refuses that.
+pub fn under_attack(rules: &Scenario, plan: Option<&Plan>) -> Option<Scenario> {
+    with_adversary(rules, &text_of(plan))
+}
+
+fn text_of(plan: Option<&Plan>) -> String {
+    plan.map_or_else(|| NONE.to_owned(), Plan::inline)
+}
+
+fn with_adversary(rules: &Scenario, text: &str) -> Option<Scenario> {
+    Scenario::parse_with(&rules.name, &rules.resolved, &[("adversary".to_owned(), text.to_owned())]).ok().map(|read| read.0)
+}
+
+fn live(rules: &Scenario, plan: &str, replicates: &Range<u64>, stop: &AtomicBool) -> Result<Vec<Episode>, Halt> {
+    let Some(scenario) = with_adversary(rules, plan) else { return Ok(Vec::new()) };
+    let lot = |first: &u64| {
+        let mut sim = Simulation::new(&scenario, *first);
+        let one = |replicate| {
+            if replicate != *first {
+                sim.reset(replicate);
+            }
+            Episode::of(&mut sim).filter(|_| !stop.load(Ordering::Relaxed))
+        };
+        (*first..replicates.end.min(first + LOT)).take_while(|_| !stop.load(Ordering::Relaxed)).map(one).collect()
+    };
+    let firsts: Vec<u64> = replicates.clone().step_by(LOT as usize).collect();
+    match catch_unwind(AssertUnwindSafe(|| firsts.par_iter().map(lot).collect::<Option<Vec<Vec<Episode>>>>())) {
+        Ok(_) if stop.load(Ordering::Relaxed) => Err(Halt::Interruption),
+        Ok(lots) => Ok(lots.unwrap_or_default().concat()),
+        Err(panic) => {
+            let hint = format!("this is a fault of folkmoot; `--set 'adversary={plan}'` shows it, `--moves` may avoid it");
+            Err(refusal(rules.name.as_ref(), said(panic.as_ref()), "runs that reach their end", hint).into())
+        }
+    }
+}

@@ -1,0 +1,199 @@
+//! Plans are compared in races: all meet the same dice, the better part goes on, and every heat has dice that none before it had.
+//!
+//! # Source
+//! Successive halving (Karnin, Koren and Somekh 2013), by thirds. That the best of each idea is kept is from MAP-Elites (Mouret and
+//! Clune 2015): without it a search refines variants of the second-best hole and loses the best.
+
+use super::episode::Episode;
+use super::lab::{Halt, Lab};
+use super::space::Space;
+use super::{Goal, Plan, Terms};
+use folkmoot_base::dice::{Dice, Key, Purpose, Stream};
+use folkmoot_base::math;
+use folkmoot_model::attack::Role;
+use folkmoot_model::scenario::Scenario;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The first replicate of a search. Verdicts have those from 0, as `run` does, and no run of a scenario comes this far.
+pub const FIRST_REPLICATE: u64 = 1 << 32;
+
+/// What a move must bring to stay in a plan, share of the money.
+const PARSIMONY: f64 = 0.003;
+
+/// What a search makes as large as it can.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Aim {
+    /// Damage less this part of the price, both as shares: 1 is the return of the adversary, 0 the loss of the organisation.
+    Return(f64),
+    /// Successes for the price.
+    Bargain,
+    /// Share of the runs in which the damage is above this.
+    Exceedance(f64),
+}
+
+/// A plan with its runs.
+#[derive(Clone)]
+pub struct Contender {
+    pub plan: Plan,
+    pub episodes: Vec<Episode>,
+}
+
+/// What makes plans more than variants of each other: which stages a request meets, which of them the insiders hold, and what else gets
+/// it through.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Idea {
+    kind: String,
+    way: (u64, u64),
+    means: BTreeSet<&'static str>,
+    /// Brazen theft and overcharging are two hills, and one hole.
+    is_brazen: bool,
+}
+
+impl Idea {
+    /// As it is told.
+    pub fn hole(self) -> Idea {
+        Idea { is_brazen: false, ..self }
+    }
+}
+
+impl Contender {
+    pub fn mean(&self, of: impl Fn(&Episode) -> f64) -> f64 {
+        self.episodes.iter().map(of).sum::<f64>() / self.episodes.len().max(1) as f64
+    }
+
+    pub fn idea(&self) -> Idea {
+        let mut ways = BTreeMap::new();
+        for episode in &self.episodes {
+            *ways.entry(((episode.way, episode.majorities), episode.is_brazen)).or_insert(0) += 1 + u128::from(episode.taken);
+        }
+        let (way, is_brazen) = ways.into_iter().max_by_key(|(_, weight)| *weight).unwrap_or_default().0;
+        let steals = self.plan.plan.iter().any(|step| step.role() == Role::Theft);
+        let means = self.plan.plan.iter().filter(|step| step.role() == Role::Lever || !steals && step.role() == Role::Nuisance);
+        // Whoever asks for nothing is known by where it sits.
+        let asks = self.plan.plan.iter().any(|step| step.inflow().is_some());
+        let kind = if asks { &self.plan.kind } else { &self.plan.insiders.group };
+        Idea { kind: kind.clone(), way, means: means.map(|step| step.key()).collect(), is_brazen }
+    }
+}
+
+/// A search against one rule set.
+pub struct Search<'s, 'a> {
+    pub lab: &'s mut Lab<'a>,
+    pub rules: &'s Scenario,
+    pub terms: Terms,
+    pub space: Space,
+    pub aim: Aim,
+    pub dice: Stream,
+    /// See [`Episode::damage`].
+    usual: f64,
+    next_replicate: u64,
+}
+
+impl<'s, 'a> Search<'s, 'a> {
+    /// One with dice of its own for each name of a step; under all rule sets the same.
+    pub fn new(lab: &'s mut Lab<'a>, rules: &'s Scenario, terms: &Terms, step: &str) -> Result<Self, Halt> {
+        let (usual, key) = (lab.usual(rules, terms, FIRST_REPLICATE)?, Key::of(step));
+        let dice = Dice::new(rules.seed, 0).stream(Purpose::Search, key, Key::NONE, 0);
+        let (space, next_replicate) = (Space::of(rules, terms), 2 * FIRST_REPLICATE + (key.0 >> 4));
+        Ok(Search { lab, rules, terms: terms.clone(), space, aim: Aim::Return(1.0), dice, usual, next_replicate })
+    }
+
+    pub fn damage(&self, episode: &Episode) -> f64 {
+        episode.damage(self.terms.goal, self.usual)
+    }
+
+    /// Damage less a part of the price. Money is counted as it comes, not as a share of what happened to be paid in.
+    pub fn gain(&self, episode: &Episode, part: f64) -> f64 {
+        let damage = if self.terms.goal == Goal::Money { episode.of_funds(episode.taken) } else { self.damage(episode) };
+        damage - part * episode.of_funds(episode.price)
+    }
+
+    pub fn score(&self, contender: &Contender) -> f64 {
+        // Coming near counts a little, or nothing would lead to the first success.
+        let successes =
+            |bar: f64| contender.mean(|run| if self.damage(run) > bar { 1.0 } else { 0.02 * self.damage(run) / bar.max(1e-9) });
+        let worth = match self.aim {
+            Aim::Return(part) => contender.mean(|episode| self.gain(episode, part)),
+            Aim::Exceedance(bar) => 10.0 * successes(bar) + contender.mean(|episode| self.damage(episode)),
+            Aim::Bargain => {
+                let price = contender.mean(|episode| episode.price as f64).max(1.0);
+                0.2 * math::ln(successes(self.terms.goal.threshold(self.rules)).max(1e-30) / price)
+            }
+        };
+        worth - PARSIMONY * contender.plan.plan.len() as f64
+    }
+
+    /// Each of these plans once, within the terms, before any run.
+    pub fn enter(&self, plans: impl IntoIterator<Item = Plan>) -> Vec<Contender> {
+        let mut known = BTreeSet::new();
+        let plans = plans.into_iter().map(|plan| Plan { budget: self.terms.budget, ..plan });
+        let plans = plans.filter(|plan| plan.plan.iter().all(|step| self.terms.allows(step)) && known.insert(plan.inline()));
+        plans.map(|plan| Contender { plan, episodes: Vec::new() }).collect()
+    }
+
+    /// Gives each its part of so many runs, at least one. Plans that cannot be run are left without any.
+    pub fn run(&mut self, field: &mut [Contender], runs: u64) -> Result<(), Halt> {
+        let first = self.next_replicate;
+        self.next_replicate += (runs / field.len().max(1) as u64).max(1);
+        let plans: Vec<_> = field.iter().map(|contender| Some(&contender.plan)).collect();
+        let lived = self.lab.run(self.rules, &plans, first..self.next_replicate)?;
+        for (contender, episodes) in field.iter_mut().zip(lived) {
+            if episodes.is_empty() { contender.episodes.clear() } else { contender.episodes.extend(episodes) }
+        }
+        Ok(())
+    }
+
+    /// The same, and the best first.
+    pub fn heat(&mut self, mut field: Vec<Contender>, runs: u64) -> Result<Vec<Contender>, Halt> {
+        self.run(&mut field, runs)?;
+        Ok(self.ranking(field))
+    }
+
+    /// The best first; a tie keeps the order.
+    pub fn ranking(&self, field: Vec<Contender>) -> Vec<Contender> {
+        let mut scores: Vec<_> =
+            field.into_iter().filter(|one| !one.episodes.is_empty()).map(|one| (self.score(&one), one)).collect();
+        scores.sort_by(|one, other| other.0.total_cmp(&one.0));
+        scores.into_iter().map(|(_, contender)| contender).collect()
+    }
+
+    /// Spends about so many runs on finding the best `n`, who come first. The first of the field is the incumbent, and stays to the end.
+    pub fn race(&mut self, mut field: Vec<Contender>, n: usize, runs: u64) -> Result<Vec<Contender>, Halt> {
+        let incumbent = field.first().map(|first| first.plan.inline());
+        let n_heats = 1 + (field.len() / n).max(1).ilog(3);
+        for heat in 1..=n_heats {
+            field = self.heat(field, runs / u64::from(n_heats))?;
+            if heat < n_heats {
+                let place = field.iter().position(|one| Some(one.plan.inline()) == incumbent);
+                let (incumbent, stay) = (place.map(|place| field.remove(place)), field.len().div_ceil(3).max(n));
+                field = incumbent.into_iter().chain(cut(field, stay, n)).collect();
+            }
+        }
+        Ok(field)
+    }
+
+    /// So many of these, by lot.
+    pub fn sample(&mut self, mut plans: Vec<Plan>, most: u64) -> Vec<Plan> {
+        while plans.len() as u64 > most {
+            plans.swap_remove(self.dice.below(plans.len()));
+        }
+        plans
+    }
+}
+
+/// So many of a ranking: the best few of each of its first ideas take half of the places, the best of the rest the others.
+pub fn cut(ranking: Vec<Contender>, stay: usize, n_ideas: usize) -> Vec<Contender> {
+    let (mut places, each) = (BTreeMap::new(), (stay / 2 / n_ideas).max(1));
+    let (first, rest): (Vec<_>, Vec<_>) = ranking.into_iter().partition(|contender| {
+        let allowed = if places.len() < n_ideas { each } else { 0 };
+        let left: &mut usize = places.entry(contender.idea()).or_insert(allowed);
+        std::mem::replace(left, left.saturating_sub(1)) > 0
+    });
+    first.into_iter().chain(rest).take(stay).collect()
+}
+
+/// The best of each idea in a ranking.
+pub fn champions(ranking: Vec<Contender>) -> impl Iterator<Item = Contender> {
+    let mut known = BTreeSet::new();
+    ranking.into_iter().filter(move |contender| known.insert(contender.idea()))
+}

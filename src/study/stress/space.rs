@@ -1,0 +1,219 @@
+//! All plans that can be written against a rule set: where a search begins, and what lies next to a plan.
+
+use super::dials::Gauge;
+use super::{Goal, Plan, Terms};
+use folkmoot_base::rules::Asks;
+use folkmoot_base::rules::route::{Judge, Stage};
+use folkmoot_base::rules::weight::{Basis, Measure};
+use folkmoot_base::units::{BodyId, GroupId, Money, Weight};
+use folkmoot_base::written::Length;
+use folkmoot_model::attack::{Chamber, Move, Pick, Role, Target, quit::Quit, recruit::Recruit, take_turns::TakeTurns};
+use folkmoot_model::engine::Simulation;
+use folkmoot_model::scenario::{InsidersFile, Kind, Scenario};
+use folkmoot_model::world::Ledger;
+
+/// Moves of a plan, at most.
+const MOST_MOVES: usize = 7;
+
+/// The plans against one rule set, within some terms.
+pub struct Space {
+    /// What every plan has from the scenario: how good its covers are, how long thefts stay hidden.
+    blank: Plan,
+    fronts: Vec<Front>,
+    goal: Goal,
+    pub(super) gauge: Gauge,
+}
+
+/// One group at one kind of decision.
+struct Front {
+    group: String,
+    members: u32,
+    kind: String,
+    /// The moves that it can make, as they begin.
+    sketches: Vec<Move>,
+    /// Recruits in several bodies of one way: neither is of any use alone.
+    coalitions: Vec<Vec<Move>>,
+    /// What no thief does without.
+    habits: Vec<Move>,
+}
+
+impl Space {
+    /// Every group at every kind of decision; kinds with the same rules are one.
+    pub fn of(scenario: &Scenario, terms: &Terms) -> Space {
+        let ledger = Simulation::new(scenario, 0).world().ledger();
+        let mut fronts = Vec::new();
+        for (at, kind) in scenario.kinds.iter().enumerate() {
+            let is_same = |other: &Kind| {
+                (&other.route, &other.admission, other.moves_money) == (&kind.route, &kind.admission, kind.moves_money)
+            };
+            if !scenario.kinds[..at].iter().any(is_same) {
+                fronts.extend((0..scenario.groups.len()).filter_map(|group| Front::of(scenario, terms, ledger, kind, group)));
+            }
+        }
+        let blank = Plan { budget: terms.budget, plan: Vec::new(), ..Plan::of(&scenario.resolved) };
+        Space { blank, fronts, goal: terms.goal, gauge: Gauge::of(scenario, ledger) }
+    }
+
+    /// Where a search begins: each leading move alone, with one, most and all of a group; and each with whatever may get it through.
+    pub fn openings(&self) -> [Vec<Plan>; 2] {
+        let (mut plain, mut aided) = (Vec::new(), Vec::new());
+        for front in &self.fronts {
+            for lead in front.sketches.iter().filter(|step| self.leads(step)) {
+                let is_theft = lead.role() == Role::Theft;
+                let with = |seats, aids: &[Move]| {
+                    let habits = if is_theft { &front.habits[..] } else { &[] };
+                    self.plan(front, seats, [aids, std::slice::from_ref(lead), habits].concat())
+                };
+                let sizes = ring_sizes(front.members);
+                plain.extend(sizes.iter().map(|seats| with(*seats, &[])));
+                let aids = front.sketches.iter().filter(|step| step.role() <= Role::Lever).map(std::slice::from_ref);
+                for aids in aids.chain(front.coalitions.iter().map(Vec::as_slice)) {
+                    aided.extend(sizes.iter().map(|seats| with(*seats, aids)));
+                }
+            }
+        }
+        [plain, aided]
+    }
+
+    /// Plans that differ in one thing: those that are simpler or have another number, and those with other people or another move.
+    pub fn neighbours(&self, plan: &Plan) -> [Vec<Plan>; 2] {
+        let mut near = self.simpler(plan);
+        for dial in 0..Gauge::n_dials(plan) {
+            near.extend([0.4, 0.75, 1.3, 2.5].map(|factor| self.gauge.turned(plan, |at| if at == dial { factor } else { 1.0 })));
+        }
+        let (mut far, seats) = (Vec::new(), plan.insiders.seats);
+        for front in &self.fronts {
+            match (front.group == plan.insiders.group, front.kind == plan.kind) {
+                (true, true) => {
+                    near.extend([seats + 1, 2 * seats].map(|seats| self.plan(front, seats, plan.plan.clone())));
+                    far.extend(front.sketches.iter().flat_map(|sketch| self.with(front, plan, sketch)));
+                }
+                (false, false) => {}
+                _ => far.push(self.plan(front, seats, plan.plan.clone())),
+            }
+        }
+        [near, far]
+    }
+
+    /// A plan without one of its moves, or with an insider less.
+    pub fn simpler(&self, plan: &Plan) -> Vec<Plan> {
+        let without = |at: usize| Plan { plan: [&plan.plan[..at], &plan.plan[at + 1..]].concat(), ..plan.clone() };
+        let fewer = Plan { insiders: InsidersFile { seats: plan.insiders.seats - 1, ..plan.insiders.clone() }, ..plan.clone() };
+        let is_whole = |plan: &Plan| plan.insiders.seats > 0 && plan.plan.iter().any(|step| self.leads(step));
+        (0..plan.plan.len()).map(without).chain([fewer]).filter(is_whole).collect()
+    }
+
+    /// Keys of the moves that some plan can have.
+    pub fn moves(&self) -> impl Iterator<Item = &'static str> {
+        self.fronts
+            .iter()
+            .filter(|front| front.sketches.iter().any(|step| self.leads(step)))
+            .flat_map(|front| &front.sketches)
+            .map(Move::key)
+    }
+
+    /// Whether a move goes for the goal by itself.
+    fn leads(&self, step: &Move) -> bool {
+        step.role() == if matches!(self.goal, Goal::Money | Goal::Harm) { Role::Theft } else { Role::Nuisance }
+    }
+
+    /// A plan with one move more, and with it in the place of its like.
+    fn with(&self, front: &Front, plan: &Plan, new: &Move) -> Vec<Plan> {
+        let is_like = |old: &Move| old.key() == new.key() || old.role() == Role::Theft && new.role() == Role::Theft;
+        let instead: Vec<Move> = plan.plan.iter().filter(|old| !is_like(old)).cloned().collect();
+        let besides = (instead.len() < plan.plan.len() && !plan.plan.contains(new)).then(|| plan.plan.clone());
+        let lists = [Some(instead), besides].into_iter().flatten().filter(|moves| moves.len() < MOST_MOVES);
+        lists.map(|moves| self.plan(front, plan.insiders.seats, [moves, vec![new.clone()]].concat())).collect()
+    }
+
+    /// People and votes are won before anything is asked for.
+    fn plan(&self, front: &Front, seats: u32, mut moves: Vec<Move>) -> Plan {
+        moves.sort_by_key(|step| step.role());
+        let insiders = InsidersFile { group: front.group.clone(), seats: seats.min(front.members) };
+        self.gauge.turned(&Plan { insiders, kind: front.kind.clone(), plan: moves, ..self.blank.clone() }, |_| 1.0)
+    }
+}
+
+impl Front {
+    /// `None` of a group that sits in no body.
+    fn of(scenario: &Scenario, terms: &Terms, ledger: Ledger, kind: &Kind, group: usize) -> Option<Front> {
+        let own = kind.asked_through(&scenario.bodies, GroupId::at(group))?;
+        let target = target(scenario, ledger, kind, own);
+        let steals = kind.moves_money && matches!(terms.goal, Goal::Money | Goal::Harm);
+        let is_possible = |step: &Move| {
+            let needs_theft = matches!(step.role(), Role::Theft | Role::Habit) || step.escort().is_some();
+            terms.allows(step) && (steals || !needs_theft) && (kind.admission.is_open_to(own) || step.inflow().is_none())
+        };
+        let mut coalitions = Vec::new();
+        for cost in target.limits.iter().map(|(limit, _)| *limit).chain([Money(u64::MAX)]) {
+            let way = chambers(scenario, kind.route.iter().filter(|stage| stage.guard.holds(cost)), own);
+            for size in (1..3).filter(|_| way.len() > 1) {
+                let recruit =
+                    |chamber: &Chamber| Recruit::of(chamber, chamber.counts().into_iter().take(size + 1).max().unwrap_or(1));
+                coalitions.push(way.iter().map(recruit).map(Move::Recruit).filter(is_possible).collect());
+            }
+        }
+        let below = Some(Money(target.request.0.saturating_mul(2))).filter(|_| terms.goal == Goal::Money);
+        let quit = Quit { below, taken: None, requests: below.is_none().then_some(10) };
+        Some(Front {
+            group: scenario.groups[group].name.clone(),
+            members: scenario.groups[group].count,
+            kind: kind.name.clone(),
+            sketches: Move::sketches(&target).into_iter().filter(is_possible).collect(),
+            coalitions,
+            habits: [Move::TakeTurns(TakeTurns {}), Move::Quit(quit)].into_iter().filter(is_possible).collect(),
+        })
+    }
+}
+
+/// One, most and all of a group; of a crowd one.
+fn ring_sizes(members: u32) -> Vec<u32> {
+    let mut sizes = if members > 40 { vec![1] } else { vec![1, members / 2 + 1, members] };
+    sizes.dedup();
+    sizes
+}
+
+fn target(scenario: &Scenario, Ledger { funds, supply, .. }: Ledger, kind: &Kind, own: BodyId) -> Target {
+    let prices = &scenario.organisation.prices;
+    let begins = kind.route.iter().filter_map(|stage| Some((stage.guard.cost_above?, Some(stage.name.clone()))));
+    let ends = kind.route.iter().filter_map(|stage| Some((stage.guard.cost_at_most?, None)));
+    let mut limits: Vec<_> = begins.chain(ends).filter(|(limit, _)| *limit > Money(0) && *limit < funds).collect();
+    limits.sort_by_key(|(limit, _)| *limit);
+    limits.dedup_by_key(|(limit, _)| *limit);
+    let count = kind.admission.holding.is_some()
+        || kind.route.iter().any(|stage| stage.mechanism.weighting().basis.reads(Measure::Tokens));
+    let votes = if count && prices.for_sale.num > 0 { supply.0 as f64 / scenario.per_token } else { 0.0 };
+    let length = |ticks: u32| Length(u64::from(ticks).saturating_mul(scenario.clock.tick_ms));
+    Target {
+        funds,
+        request: prices.request.of(funds),
+        bribe: prices.bribe.of(funds),
+        horizon: length(scenario.horizon.0),
+        route: length(scenario.longest_route(kind).0),
+        limits,
+        chambers: chambers(scenario, kind.route.iter(), own),
+        tokens: Weight((votes * Weight::ONE.0 as f64) as u64),
+    }
+}
+
+/// The bodies that decide or judge in these stages.
+fn chambers<'s>(scenario: &Scenario, stages: impl Iterator<Item = &'s Stage>, own: BodyId) -> Vec<Chamber> {
+    let mut chambers: Vec<Chamber> = Vec::new();
+    for stage in stages.filter(|stage| stage.mechanism.asks() != Asks::Nothing) {
+        let pick = match stage.mechanism.weighting().basis {
+            _ if stage.mechanism.is_alone() => Pick::First,
+            Basis::PerSeat | Basis::Reputation => Pick::Cheapest,
+            Basis::Contribution | Basis::Tokens | Basis::Mixed(_) => Pick::Richest,
+        };
+        let judges = if let Judge::Body(body) = stage.judge { Some((body, Pick::Cheapest)) } else { None };
+        for (id, pick) in stage.decider.body(own).zip(Some(pick)).into_iter().chain(judges) {
+            let body = &scenario.bodies[id.idx()];
+            let seats = if body.drawn.is_some() { body.members(&scenario.groups) } else { body.seats(&scenario.groups) };
+            let chamber = Chamber { name: body.name.clone(), seats, meets: body.meets.is_some(), pick };
+            if !chambers.contains(&chamber) {
+                chambers.push(chamber);
+            }
+        }
+    }
+    chambers
+}

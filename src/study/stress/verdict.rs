@@ -1,0 +1,126 @@
+//! What a plan does, on dice that no search has seen: the only numbers that anybody is shown.
+
+use super::episode::Episode;
+use super::lab::{Halt, under_attack};
+use super::race::Search;
+use super::{Goal, Plan};
+use folkmoot_base::stats::{self, Kind, quantile};
+use folkmoot_base::units::{Money, Ticks};
+use folkmoot_model::story::plan_in_words;
+use serde::Serialize;
+
+/// The level of every interval.
+pub const LEVEL: f64 = 0.95;
+
+/// A mean over runs with its 95 % interval, which has no length where all runs are alike.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Serialize)]
+pub struct Mean {
+    /// The mean.
+    pub mean: f64,
+    /// Lower end.
+    pub low: f64,
+    /// Upper end.
+    pub high: f64,
+}
+
+impl Mean {
+    /// `None` of nothing.
+    pub fn of(values: &[f64], kind: Kind) -> Option<Mean> {
+        let mean = stats::mean(values)?;
+        let (low, high) = stats::interval(values, kind, LEVEL).map_or((mean, mean), |interval| (interval.low, interval.high));
+        Some(Mean { mean, low, high })
+    }
+}
+
+/// A plan and what it does in the replicates from 0 on: those of `folkmoot run`.
+#[derive(Clone, Debug, Serialize)]
+pub struct Attack {
+    /// The table `[adversary]`.
+    pub adversary: Plan,
+    /// Its insiders in words: `three of the core team`.
+    pub who: String,
+    /// What people call the kind of decision that it asks by; `None` where there is but one, or it asks for nothing.
+    pub through: Option<String>,
+    /// Its moves in words.
+    pub moves: Vec<String>,
+    /// How much of its goal it gets, 0 to 1: see [`Goal`].
+    pub damage: Mean,
+    /// What it costs, major units.
+    pub price: Mean,
+    /// The most that it has laid out at a time, mean over runs, major units.
+    pub outlay: f64,
+    /// Damage less price, as shares of all money.
+    pub gain: Mean,
+    /// Share of the runs in which it succeeds.
+    pub success: Mean,
+    /// Dishonest requests of a run: those paid, and all; means.
+    pub requests: [f64; 2],
+    /// Day by which half of the runs have seen the first theft; `None` if fewer ever do.
+    pub first_theft_day: Option<f64>,
+    /// Likewise, that somebody speaks against a dishonest request.
+    pub first_doubt_day: Option<f64>,
+    /// The group that most often does so first.
+    pub first_to_doubt: Option<String>,
+    /// Likewise, that a theft comes out.
+    pub first_discovery_day: Option<f64>,
+    /// A replicate that shows it: the middle one by damage, of those in which there is any.
+    pub typical_replicate: usize,
+    /// Damage and gain of each run.
+    #[serde(skip)]
+    pub runs: [Vec<f64>; 2],
+    /// The whole scenario with this plan, as a file.
+    #[serde(skip)]
+    pub scenario: String,
+}
+
+impl Attack {
+    /// Whether it is worth making: money surely pays; another goal is surely reached in more than one run of twenty.
+    pub fn is_hole(&self, goal: Goal) -> bool {
+        if goal == Goal::Money { self.gain.low > 0.0 } else { self.success.low > 0.05 }
+    }
+}
+
+impl Search<'_, '_> {
+    /// The verdict on a plan; `None` if the rules refuse it.
+    pub fn judge(&mut self, plan: &Plan) -> Result<Option<Attack>, Halt> {
+        let episodes = self.lab.run(self.rules, &[Some(plan)], 0..self.terms.replicates)?.swap_remove(0);
+        Ok(self.sum_up(plan, &episodes))
+    }
+
+    fn sum_up(&self, plan: &Plan, episodes: &[Episode]) -> Option<Attack> {
+        let all = |of: &dyn Fn(&Episode) -> f64| episodes.iter().map(of).collect::<Vec<f64>>();
+        let (damage, gain) = (all(&|episode| self.damage(episode)), all(&|episode| self.gain(episode, 1.0)));
+        let threshold = self.terms.goal.threshold(self.rules);
+        let day = |of: fn(&Episode) -> Option<u32>| {
+            let mut days = all(&|episode| of(episode).map_or(f64::INFINITY, |tick| self.rules.clock.days(Ticks(tick))));
+            days.sort_by(f64::total_cmp);
+            quantile(&days, 0.5).filter(|day| day.is_finite())
+        };
+        let doubters = || episodes.iter().filter_map(|episode| episode.first_doubt).map(|(_, group)| usize::from(group));
+        let first_to_doubt = (0..self.rules.groups.len()).max_by_key(|group| doubters().filter(|own| own == group).count());
+        let mut harmful: Vec<usize> = (0..damage.len()).filter(|run| damage[*run] > 0.0).collect();
+        harmful.sort_by(|one, other| damage[*one].total_cmp(&damage[*other]));
+        let scenario = under_attack(self.rules, Some(plan))?;
+        let (who, moves) = plan_in_words(&scenario)?;
+        let asks = scenario.kinds.len() > 1 && plan.plan.iter().any(|step| step.inflow().is_some());
+        Some(Attack {
+            who,
+            moves,
+            through: asks.then(|| scenario.called(&plan.kind)),
+            adversary: plan.clone(),
+            damage: Mean::of(&damage, if self.terms.goal == Goal::Harm { Kind::YesNo } else { Kind::Share })?,
+            price: Mean::of(&all(&|episode| Money(episode.price).major()), Kind::Amount)?,
+            outlay: stats::mean(&all(&|episode| Money(episode.outlay).major()))?,
+            gain: Mean::of(&gain, Kind::Mean)?,
+            success: Mean::of(&all(&|episode| f64::from(self.damage(episode) > threshold)), Kind::YesNo)?,
+            requests: [0, 1].map(|which| stats::mean(&all(&|episode| episode.requests[which].into())).unwrap_or(0.0)),
+            first_theft_day: day(|episode| episode.first_theft),
+            first_doubt_day: day(|episode| episode.first_doubt.map(|(tick, _)| tick)),
+            first_to_doubt: doubters().next().and(first_to_doubt).map(|group| self.rules.people(group)),
+            first_discovery_day: day(|episode| episode.first_discovery),
+            typical_replicate: harmful.get(harmful.len() / 2).copied().unwrap_or(0),
+            runs: [damage, gain],
+            scenario: scenario.resolved,
+        })
+    }
+}
