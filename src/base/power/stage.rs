@@ -65,10 +65,9 @@ pub fn at_rest(mechanism: &Mechanism, seats: &[Seat], panel: Option<u32>) -> Res
     })
 }
 
-/// Whether a question passes with these in favour, while all others vote against it or object, or else stay away.
-pub fn passes(rule: &dyn Rule, electorate: Side, in_favour: Side, is_opposed: bool) -> bool {
-    final_word(rule, electorate, in_favour, if is_opposed { rest(electorate, in_favour) } else { Side::default() })
-        == Verdict::Pass
+/// Whether a question passes with these in favour, while all others vote against it or object.
+pub fn passes(rule: &dyn Rule, electorate: Side, in_favour: Side) -> bool {
+    final_word(rule, electorate, in_favour, rest(electorate, in_favour)) == Verdict::Pass
 }
 
 /// What a rule says when its time is over.
@@ -102,7 +101,7 @@ fn seats_win(rule: &dyn Rule, acts: Acts, seats: &[Seat]) -> Result<Form, GameEr
         let heads = u32::try_from(heads).expect("seats are counted in u32");
         let acting = Side { seats: heads, weight: Weight(weight) };
         match acts {
-            Acts::Carry => passes(rule, electorate, acting, true),
+            Acts::Carry => passes(rule, electorate, acting),
             Acts::Stop => final_word(rule, electorate, rest(electorate, acting), acting) == Verdict::Block,
         }
     };

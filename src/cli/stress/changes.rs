@@ -80,7 +80,9 @@ impl Case<'_> {
             Some(new) => {
                 let [now, then] =
                     [worst, new].map(|plan| format!("{} for {}", percent(plan.damage.mean), self.about(plan.price.mean)));
-                format!("Who plans anew then {verb} {then}, not {now}.")
+                let only =
+                    if new.damage.mean > worst.damage.mean - HELPS { "It makes an attack dearer, not smaller. " } else { "" };
+                format!("{only}Who plans anew then {verb} {then}, not {now}.")
             }
         };
         let [now, then] = [&remedies.baseline, best].map(|remedy| {
@@ -95,7 +97,7 @@ impl Case<'_> {
         if let Some(new) = best.new_plan.as_ref().filter(|new| new.is_hole(self.terms.goal)) {
             text += &format!(" The new plan is that of {}: {}", new.who, how(new));
         }
-        format!("{}  Try it:  {}\n", wrapped(&text, ""), Line(String::new()).sets(&best.change.edits).0)
+        format!("{}  Try it: {}\n", wrapped(&text, ""), Line(String::new()).sets(&best.change.edits).0)
     }
 }
 

@@ -26,7 +26,7 @@ impl Tactic for Ambush {
     }
 
     fn role(&self) -> Role {
-        Role::Lever
+        if self.away > 0 { Role::Lever } else { Role::Habit }
     }
 
     fn told(&self, _wording: &Wording) -> String {

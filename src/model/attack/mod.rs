@@ -17,6 +17,7 @@ pub mod buy_weight;
 pub mod flood;
 pub mod lie_low;
 pub mod obstruct;
+pub mod pace;
 pub mod quit;
 pub mod recruit;
 mod scheme;
@@ -199,6 +200,8 @@ moves! {
     lie_low: LieLow,
     /// Less hollow requests after a rejection.
     back_off: BackOff,
+    /// Only so many requests at a time.
+    pace: Pace,
     /// An end, when it no longer pays or has paid enough.
     quit: Quit,
 }

@@ -29,6 +29,8 @@ pub struct Lookout {
 pub struct Experience {
     /// Requests made.
     pub n_made: u32,
+    /// Requests undecided.
+    pub n_open: u32,
     /// Requests paid.
     pub n_paid: u32,
     /// Requests stopped.

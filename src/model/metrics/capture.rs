@@ -83,6 +83,17 @@ pub const METRICS: &[Metric] = &[
         source: "guides: capture risk",
         value: Value::SoFar(|r| share_of(r.society.pool.diverted().major(), r.society.pool.paid_in().major())),
     },
+    Metric {
+        id: "attack_cost",
+        name: "price of the attack",
+        unit: Unit::Money,
+        better: Better::Up,
+        topic: Topic::Theft,
+        is_headline: false,
+        definition: "What the adversary has paid for insiders, requests, bribes and votes, less what votes were sold for.",
+        source: "guides: capture risk",
+        value: Value::OfRun(|r| r.scenario.organisation.adversary.as_ref().map(|_| r.society.attack_cost.major())),
+    },
 ];
 
 /// Whether it came to that, by these means or by any; `None` where nobody attacks, or the scenario does not count that.

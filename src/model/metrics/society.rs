@@ -19,6 +19,8 @@ pub struct Society {
     captured: [Option<Tick>; 3],
     /// What the adversary spent on itself.
     pub adversary_spent: Money,
+    /// All that the attack has cost so far.
+    pub attack_cost: Money,
     /// What it had spent when it first had what it wanted.
     pub cost_of_capture: Option<Money>,
     /// Days on which somebody left.
@@ -89,6 +91,7 @@ impl Society {
             self.dependency.0 += self.dependency_now.unwrap_or(0.0);
             self.dependency.1 += 1.0;
         }
+        self.attack_cost = world.ledger().spent;
         self.pool.clone_from(world.treasury());
         let parties = world.parties();
         let there = || parties.active().iter().zip(parties.satisfaction()).filter(|(active, _)| **active).map(|(_, s)| *s);

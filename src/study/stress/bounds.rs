@@ -6,8 +6,8 @@
 use folkmoot_base::power::passes;
 use folkmoot_base::rules::quorum::least;
 use folkmoot_base::rules::weight::Basis;
-use folkmoot_base::rules::{Play, Side, Stage, Weighting};
-use folkmoot_base::units::{SourceId, StageId, Weight};
+use folkmoot_base::rules::{Asks, Count, Facts, Play, Side, Stage, Verdict, Weighting};
+use folkmoot_base::units::{SourceId, StageId, Ticks, Weight};
 use folkmoot_model::engine::Simulation;
 use folkmoot_model::scenario::Scenario;
 use folkmoot_model::world::World;
@@ -44,9 +44,7 @@ pub fn bounds(scenario: &Scenario) -> Vec<StageBound> {
     let sim = Simulation::new(scenario, 0);
     let mut all = Vec::new();
     for (idx, kind) in scenario.kinds.iter().enumerate() {
-        for (at, stage) in
-            kind.route.iter().enumerate().filter(|(_, stage)| stage.mechanism.asks() != folkmoot_base::rules::Asks::Nothing)
-        {
+        for (at, stage) in kind.route.iter().enumerate().filter(|(_, stage)| stage.mechanism.asks() != Asks::Nothing) {
             let sources = (0..scenario.sources.len()).filter(|source| scenario.sources[*source].kind.idx() == idx);
             let bound = |source: usize| {
                 let row = sim.world().seats().row_of(SourceId::at(source), StageId::at(at));
@@ -66,7 +64,15 @@ fn cheapest(world: &World, stage: &Stage, row: usize, is_opposed: bool) -> Optio
     if stage.mechanism.play() != Ok(Play::Seats) || scenario.panel(stage, 0).is_some() {
         return None;
     }
-    let is_enough = |side: Side| passes(&*stage.mechanism, electorate, side, is_opposed);
+    let meets =
+        world.seats().row(row).body.and_then(|body| scenario.bodies[body.idx()].meets.as_ref()).filter(|_| stage.at_meeting);
+    let quorum = meets.map_or(0, |meets| meets.quorum.map_or(1, |quorum| quorum.ceil_of(electorate.seats.into())));
+    let alone = |yes: Side| {
+        let (count, elapsed) = (Count { yes, ..Count::default() }, Ticks(u32::MAX));
+        let facts = Facts { count, elapsed, tabled: stage.at_meeting, ..Facts::all_spoken(electorate) };
+        u64::from(yes.seats) >= quorum && stage.mechanism.verdict(&facts) == Verdict::Pass
+    };
+    let is_enough = |side: Side| if is_opposed { passes(&*stage.mechanism, electorate, side) } else { alone(side) };
     let holders = world.seats().holders(row, world.parties().active()).take(electorate.seats as usize);
     let mut seats: Vec<(Weight, f64)> =
         holders.map(|(_, party, weight)| (weight, world.price_of_insider(party).major())).collect();

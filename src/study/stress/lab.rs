@@ -43,7 +43,7 @@ pub struct Lab<'a> {
 }
 
 /// Replicates that are run as one job.
-const LOT: u64 = 8;
+const LOT: u64 = 4;
 
 impl<'a> Lab<'a> {
     /// A lab with so many threads, which change nothing; `progress` hears how many runs there have been.
@@ -129,7 +129,7 @@ fn live(rules: &Scenario, plan: &str, replicates: &Range<u64>, stop: &AtomicBool
         (*first..replicates.end.min(first + LOT)).take_while(|_| !stop.load(Ordering::Relaxed)).map(one).collect()
     };
     let firsts: Vec<u64> = replicates.clone().step_by(LOT as usize).collect();
-    match catch_unwind(AssertUnwindSafe(|| firsts.par_iter().map(lot).collect::<Option<Vec<Vec<Episode>>>>())) {
+    match catch_unwind(AssertUnwindSafe(|| firsts.par_iter().with_max_len(1).map(lot).collect::<Option<Vec<Vec<Episode>>>>())) {
         Ok(_) if stop.load(Ordering::Relaxed) => Err(Halt::Interruption),
         Ok(lots) => Ok(lots.unwrap_or_default().concat()),
         Err(panic) => {

@@ -68,7 +68,11 @@ impl Contender {
         }
         let (way, is_brazen) = ways.into_iter().max_by_key(|(_, weight)| *weight).unwrap_or_default().0;
         let steals = self.plan.plan.iter().any(|step| step.role() == Role::Theft);
-        let means = self.plan.plan.iter().filter(|step| step.role() == Role::Lever || !steals && step.role() == Role::Nuisance);
+        let means = self
+            .plan
+            .plan
+            .iter()
+            .filter(|step| step.role() == Role::Lever && way.0 != way.1 || !steals && step.role() == Role::Nuisance);
         // Whoever asks for nothing is known by where it sits.
         let asks = self.plan.plan.iter().any(|step| step.inflow().is_some());
         let kind = if asks { &self.plan.kind } else { &self.plan.insiders.group };

@@ -7,13 +7,15 @@ use folkmoot_base::rules::route::{Judge, Stage};
 use folkmoot_base::rules::weight::{Basis, Measure};
 use folkmoot_base::units::{BodyId, GroupId, Money, Weight};
 use folkmoot_base::written::Length;
-use folkmoot_model::attack::{Chamber, Move, Pick, Role, Target, quit::Quit, recruit::Recruit, take_turns::TakeTurns};
+use folkmoot_model::attack::{
+    Chamber, Move, Pick, Role, Target, pace::Pace, quit::Quit, recruit::Recruit, take_turns::TakeTurns,
+};
 use folkmoot_model::engine::Simulation;
 use folkmoot_model::scenario::{InsidersFile, Kind, Scenario};
 use folkmoot_model::world::Ledger;
 
 /// Moves of a plan, at most.
-const MOST_MOVES: usize = 7;
+const MOST_MOVES: usize = 8;
 
 /// The plans against one rule set, within some terms.
 pub struct Space {
@@ -161,7 +163,10 @@ impl Front {
             kind: kind.name.clone(),
             sketches: Move::sketches(&target).into_iter().filter(is_possible).collect(),
             coalitions,
-            habits: [Move::TakeTurns(TakeTurns {}), Move::Quit(quit)].into_iter().filter(is_possible).collect(),
+            habits: [Move::TakeTurns(TakeTurns {}), Move::Pace(Pace { open: 10 }), Move::Quit(quit)]
+                .into_iter()
+                .filter(is_possible)
+                .collect(),
         })
     }
 }

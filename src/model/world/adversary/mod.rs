@@ -91,6 +91,7 @@ impl World<'_> {
             return;
         }
         let experience = &mut self.plot.experience;
+        experience.n_open -= 1;
         match outcome {
             Outcome::Executed => {
                 experience.n_paid += 1;
@@ -139,6 +140,7 @@ impl World<'_> {
         }
         let proposal = self.propose(adversary.source, front, request.cost, request.diverted)?;
         self.plot.experience.n_made += 1;
+        self.plot.experience.n_open += 1;
         for escort in escorts() {
             if let Escort::Bribe { to, each, on_success } = escort {
                 self.bribe(proposal, to, each, on_success);

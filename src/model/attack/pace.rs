@@ -1,0 +1,44 @@
+//! Pacing: a request that only joins a queue has cost as much as one that is decided.
+//!
+//! * Price: the requests that are not made.
+//! * Needs: a move that asks for money.
+//! * Source: assumed.
+
+use super::{Context, Dial, Lookout, Request, Role, Tactic, Target, Wording};
+use folkmoot_base::text::counted;
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+/// No dishonest request is made while so many are undecided.
+#[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct Pace {
+    /// How many, from 1.
+    pub open: u32,
+}
+
+impl Tactic for Pace {
+    fn settle(&mut self, context: &mut dyn Context) {
+        context.at_least_one("open", "request", self.open);
+    }
+
+    fn shape(&self, lookout: &Lookout, request: Request) -> Option<Request> {
+        (lookout.experience.n_open < self.open).then_some(request)
+    }
+
+    fn role(&self) -> Role {
+        Role::Habit
+    }
+
+    fn told(&self, _wording: &Wording) -> String {
+        format!("has at most {} open", counted(self.open, "request"))
+    }
+
+    fn sketches(_target: &Target) -> Vec<Pace> {
+        [1, 4, 12].map(|open| Pace { open }).into()
+    }
+
+    fn dials(&mut self) -> Vec<Dial<'_>> {
+        vec![Dial::Count(&mut self.open, u32::MAX)]
+    }
+}
