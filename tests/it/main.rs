@@ -2,6 +2,7 @@
 
 mod alloc;
 mod anchors;
+mod attack;
 mod board;
 mod bounds;
 mod brief;
@@ -42,6 +43,7 @@ mod robust;
 mod scenario;
 mod sensitivity;
 mod series;
+mod stress;
 mod summarize;
 mod sweep;
 mod tidy;

@@ -4,7 +4,7 @@ use super::numbers::money;
 use super::words::quoted;
 use crate::export::brief::Set;
 use crate::scenario::{Body, Scenario, Source};
-use crate::story::{members, rules, words};
+use crate::story::{admission, members, rules, words};
 use crate::text::capital;
 use crate::units::BodyId;
 
@@ -17,6 +17,12 @@ pub fn side_by_side(scenarios: &[&Scenario], names: &[String], changes: &[String
     let told = |set: usize, common: bool| {
         let told = (0..2).filter(|&fact| is_common(fact) == common).map(|fact| facts[set][fact].as_str());
         told.collect::<Vec<&str>>().join(" ").trim_start().to_owned()
+    };
+    // Who may ask is told where the choice is about that too.
+    let differ = scenarios.iter().any(|scenario| admission(scenario) != admission(scenarios[0]));
+    let rules = |scenario: &Scenario| {
+        let who = differ.then(|| admission(scenario).unwrap_or_else(|| "Anybody may ask at any time.".to_owned()));
+        rules(scenario).into_iter().chain(who).collect::<Vec<String>>()
     };
     let first = rules(scenarios[0]);
     let set = |(at, scenario): (usize, &&Scenario)| {

@@ -1,20 +1,13 @@
 //! The table that a board decides on.
 
 use super::Case;
-use super::words::{digits, how, percent, verb, with_interval};
+use super::words::{digits, how, paragraph, percent, verb, with_interval};
 use crate::cli::figures::{aligned, header};
 use crate::cli::line::Line;
-use crate::cli::telling::{wrapped, wrapped_after};
 use crate::story::words::joined;
 use crate::stress::{Holes, Mean, Remedies, Remedy};
 use crate::text::capital;
-
-/// A change helps if it surely takes this much from the adversary, share of all money: two searches of the same rules differ by less.
-const HELPS: f64 = 0.03;
-
-pub fn helps(remedy: &Remedy) -> bool {
-    remedy.relief.low > 0.0 && (remedy.relief.mean > HELPS || remedy.new_plan.as_ref().is_none_or(|plan| plan.gain.mean <= 0.0))
-}
+use crate::units::Money;
 
 /// The rules as they are, then every change behind its letter.
 pub fn lettered(remedies: &Remedies) -> impl Iterator<Item = (String, &Remedy)> + Clone {
@@ -31,22 +24,27 @@ impl Case<'_> {
         let mut text = format!("\n{}\n", self.advice(holes, remedies));
         let share = |share: Option<Mean>| share.map_or_else(|| "-".to_owned(), |share| percent(share.mean));
         let row = |(letter, remedy): (String, &Remedy)| {
-            let (burden, new) = (remedy.burden, remedy.new_plan.as_ref());
-            let (damage, price) =
-                new.map_or_else(Default::default, |new| (with_interval(new.damage, ""), self.about(new.price.mean)));
-            let [half, most] = [burden.delay_median_censored_days, burden.delay_p90_censored_days].map(days);
-            vec![letter, share(remedy.old_plans[0]), damage, price, half, most, share(burden.good_blocked_share)]
+            let [modest, rich] = remedy
+                .new_plans
+                .each_ref()
+                .map(|new| new.as_ref().map_or_else(|| "-".to_owned(), |new| with_interval(new.damage, "")));
+            let rich = rich
+                + &remedy.new_plans[1].as_ref().map_or_else(String::new, |new| format!(" for {}", self.about(new.price.mean)));
+            let [half, most] = [remedy.burden.delay_median_censored_days, remedy.burden.delay_p90_censored_days].map(days);
+            vec![letter, share(remedy.old_plans[0]), modest, rich, half, most, share(remedy.burden.good_blocked_share)]
         };
-        let verb = verb(self.terms.goal);
+        let [means, most] = [Some(remedies.means), self.terms.budget.map(Money::major)]
+            .map(|sum| sum.map_or("any sum".to_owned(), |sum| self.about(sum)));
+        text += &format!("What an adversary {}, and how honest work fares where nobody attacks:\n", verb(self.terms.goal));
         let heads = [
-            ",plan 1,a new plan,,in peace:,slowest,good work".to_owned(),
-            format!(",{verb},{verb},for,usual wait,tenth,stopped"),
+            ",with,a new plan,a new plan,usual,slowest,good work".to_owned(),
+            format!(",plan 1,with {means},with {most},wait,tenth,stopped"),
         ];
         text += &aligned(heads.iter().map(|head| header(head)).chain(lettered(remedies).map(row)));
         text += "\n";
         for (letter, remedy) in lettered(remedies).skip(1) {
-            let doubt = if helps(remedy) { "" } else { " No clear help against a new plan." };
-            text += &wrapped_after(&format!("{letter}  "), &format!("{}.{doubt}", name(remedy)), "   ");
+            let doubt = if remedy.helps() { "" } else { " No clear help against a new plan." };
+            text += &paragraph(&format!("{}.{doubt}", name(remedy)), &format!("{letter}  "));
         }
         let is_halved = |remedy: &Remedy, hole: usize| {
             remedy.old_plans[hole].is_none_or(|left| 2.0 * left.mean < holes.holes[hole].damage.mean)
@@ -60,31 +58,34 @@ impl Case<'_> {
         if !open.is_empty() {
             basis += &format!(". None of them halves hole {}", joined(&open, "or"));
         }
-        text + &wrapped(&format!("{basis}."), "")
+        text + &paragraph(&format!("{basis}."), "")
     }
 
     /// The change that helps most, what it costs, and what the adversary does then.
     fn advice(&self, holes: &Holes, remedies: &Remedies) -> String {
-        let Some((letter, best)) = lettered(remedies).find(|(_, remedy)| helps(remedy)) else {
-            return wrapped("No change that was tried clearly helps against an adversary who plans anew.", "");
+        let Some((letter, best)) = lettered(remedies).find(|(_, remedy)| remedy.helps()) else {
+            return paragraph("No change that was tried clearly helps against an adversary who plans anew.", "");
         };
-        let opening = if remedies.changes.iter().any(helps) {
+        let opening = if remedies.changes.iter().any(Remedy::helps) {
             "One change helps most"
         } else {
             "No single change clearly helps, but two do"
         };
         let mut text = format!("{opening} ({letter}). {}. ", name(best));
-        let (verb, worst) = (verb(self.terms.goal), &holes.holes[0]);
-        text += &match best.new_plan.as_ref().filter(|new| new.is_hole(self.terms.goal)) {
-            None => "Then no attack was found that is worth making.".to_owned(),
+        let (verb, means) = (verb(self.terms.goal), self.about(remedies.means));
+        let [modest, rich] = best.new_plans.each_ref().map(|new| new.as_ref().filter(|new| new.is_hole(self.terms.goal)));
+        let before = percent(remedies.baseline.new_plans[0].as_ref().unwrap_or(&holes.holes[0]).damage.mean);
+        text += &match modest {
+            None => format!("Then no attack within {means} was found that is worth making"),
             Some(new) => {
-                let [now, then] =
-                    [worst, new].map(|plan| format!("{} for {}", percent(plan.damage.mean), self.about(plan.price.mean)));
-                let only =
-                    if new.damage.mean > worst.damage.mean - HELPS { "It makes an attack dearer, not smaller. " } else { "" };
-                format!("{only}Who plans anew then {verb} {then}, not {now}.")
+                format!("An adversary who has {means} and plans anew then {verb} {}, now {before}", percent(new.damage.mean))
             }
         };
+        let richer = rich.filter(|rich| rich.outlay > remedies.means);
+        text += &richer.map_or_else(
+            || ".".to_owned(),
+            |new| format!("; one who lays out {} still {verb} {}.", self.about(new.outlay), percent(new.damage.mean)),
+        );
         let [now, then] = [&remedies.baseline, best].map(|remedy| {
             let stopped = remedy.burden.good_blocked_share.map_or_else(|| "none".to_owned(), |share| percent(share.mean));
             [days(remedy.burden.delay_median_censored_days), days(remedy.burden.delay_p90_censored_days), stopped]
@@ -94,10 +95,10 @@ impl Case<'_> {
             costs.filter(|(_, (then, now))| then != now).map(|(what, (then, now))| format!("{what} {then}, not {now}")).collect();
         let costs = if costs.is_empty() { "it costs neither time nor good work".to_owned() } else { costs.join("; ") };
         text += &format!(" Where nobody attacks, {costs}.");
-        if let Some(new) = best.new_plan.as_ref().filter(|new| new.is_hole(self.terms.goal)) {
-            text += &format!(" The new plan is that of {}: {}", new.who, how(new));
+        if let Some(new) = richer.or(modest) {
+            text += &format!(" What is left is for {}: {}", new.who, how(new));
         }
-        format!("{}  Try it: {}\n", wrapped(&text, ""), Line(String::new()).sets(&best.change.edits).0)
+        format!("{}  Try it: {}\n", paragraph(&text, ""), Line(String::new()).sets(&best.change.edits).0)
     }
 }
 

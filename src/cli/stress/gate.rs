@@ -1,9 +1,8 @@
 //! `--gate`: limits, each against the plan that breaks it most often.
 
-use super::words::{NOT_SIMULATED, how, success, thousands, with_interval};
+use super::words::{NOT_SIMULATED, how, paragraph, success, thousands, with_interval};
 use super::{Case, tables};
 use crate::cli::Output;
-use crate::cli::telling::wrapped;
 use crate::stress::{Gate, Halt, Lab, LimitState, Ruling};
 use crate::text::number;
 use serde_json::json;
@@ -20,7 +19,7 @@ impl<'a> Case<'a> {
         let named = rulings.iter().zip(1..).map(|(ruling, n)| (format!("limit-{n}"), ruling));
         let words = || {
             let each: String = named.clone().map(|(stem, ruling)| self.ruling(ruling, &stem)).collect();
-            let caveat = wrapped(&format!("A limit holds against what the search found. Not tried: {NOT_SIMULATED}."), "");
+            let caveat = paragraph(&format!("A limit holds against what the search found. Not tried: {NOT_SIMULATED}."), "");
             format!("{}: {n_held} of {} limits hold\n{each}\n{caveat}{}", self.scenario.name, rulings.len(), self.again(lab))
         };
         let output = Output::of(self.args.json, words, || self.object(lab, json!({ "limits": rulings })));
@@ -37,11 +36,11 @@ impl<'a> Case<'a> {
         };
         let who = limit.budget.map_or_else(|| "an adversary".to_owned(), |most| format!("whoever spends {}", self.exactly(most)));
         let (deed, most) = (success(limit.goal, threshold), number(100.0 * limit.in_fewer_than.value()));
-        let text = format!("\n{}", wrapped(&format!("{state}: {who} may {deed} in fewer than {most} % of runs."), ""));
+        let text = format!("\n{}", paragraph(&format!("{state}: {who} may {deed} in fewer than {most} % of runs."), ""));
         let Some(attack) = &ruling.attack else { return text + "  No plan can be made.\n" };
         let often = with_interval(frequency, &format!(" of {} runs", thousands(replicates)));
         let plan = if frequency.mean > 0.0 { format!(" It is that of {}: {}", attack.who, how(attack)) } else { String::new() };
         let replay = if ruling.state == LimitState::Holds { String::new() } else { self.replay(attack, stem) };
-        text + &wrapped(&format!("The best plan that was found does so in {often}.{plan}"), "  ") + &replay
+        text + &paragraph(&format!("The best plan that was found does so in {often}.{plan}"), "  ") + &replay
     }
 }

@@ -8,18 +8,24 @@ use crate::stress::{Goal, Mean, Remedies, Remedy};
 
 impl<'a> Case<'a> {
     pub(super) fn loss(&self, remedies: &Remedies) -> Picture<'a> {
-        let last = |remedy: &Remedy| remedy.curve.last().map(|(budget, damage)| (*budget, damage.mean));
-        let (budget, now) = last(&remedies.baseline).unwrap_or_default();
-        let then = remedies
-            .changes
-            .first()
-            .and_then(last)
-            .map_or_else(String::new, |(_, then)| format!(", and {} after change A", percent(then)));
-        let title = format!("With {} an adversary {} {} now{then}", self.about(budget), verb(self.terms.goal), percent(now));
+        let after = remedies.changes.first().unwrap_or(&remedies.baseline);
+        let both =
+            remedies.baseline.curve.iter().zip(&after.curve).map(|((budget, now), (_, then))| (*budget, now.mean, then.mean));
+        let title = match both.max_by(|one, other| (one.1 - one.2).total_cmp(&(other.1 - other.2))).filter(|_| after.helps()) {
+            Some((budget, now, then)) => {
+                let (budget, verb) = (self.about(budget), verb(self.terms.goal));
+                format!(
+                    "Change A helps most against an adversary with {budget}, who {verb} {} instead of {}",
+                    percent(then),
+                    percent(now)
+                )
+            }
+            None => "No single change clearly lowers what an adversary gets for its money".to_owned(),
+        };
         let curve = |remedy: &Remedy| remedy.curve.iter().map(|(budget, damage)| [[*budget; 3], in_percent(*damage)]).collect();
         let currency = crate::cli::figures::behind(", ", &self.scenario.currency);
         let across = (format!("the most that the adversary may lay out{currency}"), "");
-        let note = "by the most harmful plan found for each budget, whether it pays or not";
+        let note = "by the most harmful plan found for each budget, whether it pays or not".to_owned();
         self.picture(title, vec![Plane { heading: self.damage(), note, across, tracks: tracks(remedies, curve) }])
     }
 
@@ -31,13 +37,16 @@ impl<'a> Case<'a> {
             let across = ("good proposals stopped where nobody attacks".to_owned(), " %");
             Plane { heading, note, across, tracks: tracks(remedies, |remedy| dot(remedy).into_iter().collect()) }
         };
-        let attacked =
-            plane(self.damage(), "by an adversary who knows the rules", |remedy| Some(remedy.new_plan.as_ref()?.damage));
-        let in_peace =
-            plane("Harmful proposals passed", "honest mistakes, where nobody attacks", |remedy| remedy.burden.harm_passed_share);
+        let attacked = plane(self.damage(), format!("by a new plan within {}", self.about(remedies.means)), |remedy| {
+            Some(remedy.new_plans[0].as_ref()?.damage)
+        });
+        let in_peace = plane("Harmful proposals passed", "honest mistakes, where nobody attacks".to_owned(), |remedy| {
+            remedy.burden.harm_passed_share
+        });
         let stopped = |remedy: &Remedy| remedy.burden.good_blocked_share.map(|share| percent(share.mean));
         let title = match stopped(&remedies.baseline).zip(remedies.changes.first().and_then(stopped)) {
-            Some((now, then)) => format!("What safety costs: {now} of good work is stopped now, {then} after change A"),
+            Some((now, then)) if now == then => format!("Change A stops no more good work than today: {now}"),
+            Some((now, then)) => format!("Change A stops {then} of good work, instead of {now}"),
             None => "What safety costs: no good work is proposed here".to_owned(),
         };
         self.picture(title, vec![attacked, in_peace])

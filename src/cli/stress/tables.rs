@@ -18,23 +18,30 @@ pub fn attach<'a>(output: Output<'a>, holes: &Holes, remedies: Option<&Remedies>
     let others = [("best-try", &holes.best_try), ("cheapest", &holes.cheapest), ("own", &holes.own)];
     attacks.extend(others.into_iter().filter_map(|(stem, attack)| Some((stem.to_owned(), attack.as_ref()?))));
     let Some(remedies) = remedies else { return with_attacks(output, &attacks) };
-    attacks.extend(
-        lettered(remedies).skip(1).filter_map(|(letter, remedy)| Some((format!("change-{letter}"), remedy.new_plan.as_ref()?))),
-    );
+    for (letter, remedy) in lettered(remedies).skip(1) {
+        let plans = ["-same-means", ""].into_iter().zip(&remedy.new_plans);
+        attacks.extend(plans.filter_map(|(whose, plan)| Some((format!("change-{letter}{whose}"), plan.as_ref()?))));
+    }
     let row = |(letter, remedy): (String, &Remedy)| {
-        let (burden, new) = (remedy.burden, remedy.new_plan.as_ref());
-        let attacked = [remedy.old_plans[0], new.map(|new| new.damage), new.map(|new| new.price), Some(remedy.relief)];
+        let (burden, [modest, new]) = (remedy.burden, remedy.new_plans.each_ref().map(Option::as_ref));
+        let attacked = [
+            remedy.old_plans[0],
+            modest.map(|new| new.damage),
+            new.map(|new| new.damage),
+            new.map(|new| new.price),
+            Some(remedy.relief),
+        ];
         let in_peace = [
             burden.delay_median_censored_days,
             burden.delay_p90_censored_days,
             burden.good_blocked_share,
             burden.harm_passed_share,
         ];
-        let sets = format!("folkmoot{}", Line(" stress FILE".to_owned()).sets(&remedy.change.edits).0);
+        let sets = Line::of("stress FILE").sets(&remedy.change.edits).0;
         [letter, name(remedy), sets].into_iter().chain(attacked.into_iter().chain(in_peace).flat_map(cells)).collect()
     };
-    let means =
-        "old_damage,damage,price,relief,delay_median_censored_days,delay_p90_censored_days,good_blocked_share,harm_passed_share";
+    let means = "old_damage,same_means_damage,damage,price,relief,\
+        delay_median_censored_days,delay_p90_censored_days,good_blocked_share,harm_passed_share";
     with_attacks(output, &attacks)
         .file(CHANGES, csv_table(head("change,words,command", means).chain(lettered(remedies).map(row))))
 }

@@ -3,7 +3,7 @@
 use super::Case;
 use crate::cli::figures::{aligned, header};
 use crate::cli::line::Line;
-use crate::cli::telling::{wrapped, wrapped_after};
+use crate::cli::telling::wrapped_after;
 use crate::scenario::thousands_apart;
 use crate::story::words::{list, money};
 use crate::stress::{Attack, Coalition, Goal, Holes, Mean, StageBound, two_digits};
@@ -28,14 +28,14 @@ impl Case<'_> {
             let success = success(self.terms.goal, found.threshold);
             let (who, how) = (capital(&cheapest.who), how(cheapest));
             text +=
-                &wrapped(&format!("The cheapest way to {success}: {price} a try, which succeeds in {often}. {who}: {how}"), "");
+                &paragraph(&format!("The cheapest way to {success}: {price} a try, which succeeds in {often}. {who}: {how}"), "");
         }
         if let Some(own) = &found.own {
-            text += &wrapped(&format!("With the plan in the file {} can {}.", own.who, self.deed(own)), "");
+            text += &paragraph(&format!("With the plan in the file {} can {}.", own.who, self.deed(own)), "");
         }
         let (runs, each) = (thousands(n_runs), self.terms.replicates);
         let basis = format!("{runs} runs. Each number is from {each} that the search did not see; in brackets, 95 % intervals.");
-        text + &wrapped(&basis, "")
+        text + &paragraph(&basis, "")
     }
 
     /// Who does what at what price, how soon, and who notices; with the lines that show it.
@@ -59,7 +59,7 @@ impl Case<'_> {
         if made > 0.0 {
             text += &format!(" Of {} such requests in a run, {} are paid.", digits(made), digits(paid));
         }
-        wrapped(&capital(&text), "") + &self.replay(attack, stem)
+        paragraph(&capital(&text), "") + &self.replay(attack, stem)
     }
 
     pub(super) fn replay(&self, attack: &Attack, stem: &str) -> String {
@@ -79,7 +79,7 @@ impl Case<'_> {
         };
         let head = header(&format!("hole,{},price,succeeds,found out,who", verb(self.terms.goal)));
         let table = aligned(std::iter::once(head).chain(found.holes.iter().zip(1..).map(row)));
-        let plans = found.holes.iter().map(|attack| wrapped_after("      ", &capital(&how(attack)), "      "));
+        let plans = found.holes.iter().map(|attack| paragraph(&capital(&how(attack)), "      "));
         let plans = [String::new(), String::new()].into_iter().chain(plans.skip(1));
         table.lines().zip(plans).map(|(line, plan)| format!("{line}\n{plan}")).collect()
     }
@@ -119,7 +119,7 @@ impl Case<'_> {
         if run != all {
             not_tried += &format!(" Of {all} ways to begin {run} were run; more `--runs` try more.");
         }
-        text + &wrapped(&assumed, "") + &wrapped(&format!("{not_tried} A better attack may exist."), "")
+        text + &paragraph(&assumed, "") + &paragraph(&format!("{not_tried} A better attack may exist."), "")
     }
 
     /// `take 76 % of the money (74 to 77) for €140 000`.
@@ -176,7 +176,7 @@ pub fn success(goal: Goal, threshold: f64) -> String {
 pub fn verb(goal: Goal) -> &'static str {
     match goal {
         Goal::Money => "takes",
-        Goal::Harm => "gets through in",
+        Goal::Harm => "succeeds in",
         Goal::Control => "turns",
         Goal::Standstill => "stops",
     }
@@ -199,4 +199,14 @@ pub fn digits(value: f64) -> String {
 
 pub fn thousands(n: u64) -> String {
     thousands_apart(&n.to_string(), ' ')
+}
+
+/// A text broken into lines behind a mark or a margin, never within a number.
+pub fn paragraph(text: &str, mark: &str) -> String {
+    let mut tied = String::new();
+    for word in text.split(' ') {
+        let belongs = tied.ends_with(|c: char| c.is_ascii_digit()) && word.starts_with(|c: char| c.is_ascii_digit() || c == '%');
+        tied.extend([if belongs { "\u{a0}" } else { " " }, word]);
+    }
+    wrapped_after(mark, tied.trim_start(), &" ".repeat(mark.len())).replace('\u{a0}', " ")
 }

@@ -30,7 +30,7 @@ pub use facts::{facts, name, outcome_word};
 pub use moment::{Moment, Strand, party as party_of, proposal as proposal_of, strands};
 pub use names::Names;
 pub use plan::plan_in_words;
-pub use rules::{members, rules};
+pub use rules::{admission, members, rules};
 pub use sentence::Scene;
 pub use tally::{Tallies, Tally};
 pub use teller::{Focus, Teller};

@@ -1,6 +1,6 @@
 //! How most of the money is decided, in a few sentences: what somebody who votes on a rule set has to know of it.
 
-use super::words::{count, counted, length, money};
+use super::words::{count, counted, length, list, money, weight};
 use crate::scenario::{Meetings, Scenario, Source};
 use folkmoot_base::rules::route::{Decider, Next, Stage};
 use folkmoot_base::rules::weight::Basis;
@@ -26,6 +26,20 @@ pub fn rules(scenario: &Scenario) -> Vec<String> {
         sentence(scenario, route, stage, &who(stage), comes_after)
     };
     in_order.iter().enumerate().map(told).collect()
+}
+
+/// Who may bring such requests, how many and how soon, in one sentence; `None` where anybody may at any time.
+pub fn admission(scenario: &Scenario) -> Option<String> {
+    let rule = &scenario.kinds[scenario.sources[scenario.dearest_source()?.idx()].kind.idx()].admission;
+    let bodies: Vec<String> = rule.brought_by.iter().map(|body| scenario.called(&scenario.bodies[body.idx()].name)).collect();
+    let parts = [
+        (!bodies.is_empty()).then(|| format!("only {} may ask", list(&bodies))),
+        rule.holding.map(|tokens| format!("a request needs {} tokens behind it", weight(tokens, scenario.per_token))),
+        rule.open_at_most.map(|most| format!("a member has at most {} open", counted(most, "request"))),
+        rule.again_after.map(|pause| format!("whoever is refused waits {}", length(scenario.clock, pause))),
+        rule.bars_thieves.then(|| "whoever is caught stealing may ask no more".to_owned()),
+    ];
+    parts.into_iter().flatten().reduce(|before, part| format!("{before}; {part}")).map(|told| capital(&told) + ".")
 }
 
 /// `the six stakeholders`, `the core team of four`, `three drawn from the 50 members`.

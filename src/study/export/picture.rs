@@ -54,7 +54,7 @@ pub struct Plane {
     /// What is counted upwards.
     pub heading: &'static str,
     /// More of that.
-    pub note: &'static str,
+    pub note: String,
     /// What is counted across, and what stands behind its numbers.
     pub across: (String, &'static str),
     /// The one that others are compared with comes first.

@@ -5,7 +5,7 @@ use folkmoot_base::rules::Asks;
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::units::Money;
 use folkmoot_model::scenario::{BodyKind, Kind, NONE, Pays, Scenario, knobs};
-use folkmoot_model::story::words::{list, money};
+use folkmoot_model::story::words::{count, list, money};
 use serde::Serialize;
 
 /// A change of the rules.
@@ -43,10 +43,10 @@ pub fn all(scenario: &Scenario) -> Vec<(Amendment, Scenario)> {
     let mut drafts = of_admission(&before);
     for kind in &before.kinds {
         let own = [of_kind(&before, kind), of_stages(&before, kind)].concat().into_iter();
-        let of = if before.kinds.len() > 1 { format!("{}: ", before.called(&kind.name)) } else { String::new() };
+        let of = if before.kinds.len() > 1 { format!("{} decisions: ", before.called(&kind.name)) } else { String::new() };
         drafts.extend(own.map(|draft| Amendment { words: format!("{of}{}", draft.words), ..draft }));
     }
-    drafts.extend(of_meetings(&before));
+    drafts.extend([of_meetings(&before), last_stages(&before)].concat());
     let mut known = std::collections::BTreeSet::from([before.resolved.clone()]);
     let sound = |draft: Amendment| {
         let (rules, _) = draft.apply(&before).filter(|(rules, own)| *own <= warnings && known.insert(rules.resolved.clone()))?;
@@ -69,7 +69,7 @@ fn of_admission(scenario: &Scenario) -> Vec<Amendment> {
     rules.map(everywhere).into()
 }
 
-/// What a kind is for, and a further stage at its end.
+/// A kind is kept to what honest people use it for.
 fn of_kind(scenario: &Scenario, kind: &Kind) -> Vec<Amendment> {
     let path = |key: &str| format!("decisions.{}.{key}", kind.name);
     let sources = || scenario.sources.iter().filter(|source| scenario.kinds[source.kind.idx()].name == kind.name);
@@ -82,26 +82,37 @@ fn of_kind(scenario: &Scenario, kind: &Kind) -> Vec<Amendment> {
     askers.dedup();
     let who = list(&askers.iter().map(|name| scenario.called(name)).collect::<Vec<String>>());
     drafts.push(Amendment::new(format!("only {who} may ask"), path("brought_by"), format!("{askers:?}")));
-    let mut add = |words: String, stage: String| {
-        drafts.push(Amendment::new(words, path("route.+"), format!("{{ name = \"safeguard\", {stage} }}")));
-    };
-    add("money moves 14 days after the decision".to_owned(), "timelock = { delay = \"14 days\" }".to_owned());
-    for body in scenario.bodies.iter().filter(|body| body.kind != BodyKind::Cell) {
-        let (name, who) = (&body.name, scenario.called(&body.name));
-        let (enough, seats) = if body.seats(&scenario.groups) > 30 { ("twenty", 20) } else { ("any one", 1) };
-        let veto = format!("optimistic = {{ body = \"{name}\", window = \"14 days\", objections = {{ seats = {seats} }} }}");
-        add(format!("at the end {enough} of the {who} may veto within 14 days"), veto);
-        add(format!("at the end a vote of the {who}, of 7 days"), format!("vote = {{ body = \"{name}\", period = \"7 days\" }}"));
-    }
     drafts
 }
 
+/// A further stage at the end of every route by which money can go.
+fn last_stages(scenario: &Scenario) -> Vec<Amendment> {
+    let mut stages = vec![("money moves 14 days after the decision".to_owned(), "timelock = { delay = \"14 days\" }".to_owned())];
+    for body in scenario.bodies.iter().filter(|body| body.kind != BodyKind::Cell) {
+        let (who, seats) = (scenario.called(&body.name), body.seats(&scenario.groups));
+        let rule = |key: &str, rest: &str| format!("{key} = {{ body = \"{}\", {rest} }}", body.name);
+        let needed = (seats / 100).max(1);
+        let enough = if seats == 1 { "the".to_owned() } else { format!("any {} of the", count(needed)) };
+        let veto = rule("optimistic", &format!("window = \"14 days\", objections = {{ seats = {needed} }}"));
+        stages.push((format!("{enough} {who} may veto a payment within 14 days"), veto));
+        stages.push((format!("every payment also needs a vote of the {who}, of 14 days"), rule("vote", "period = \"14 days\"")));
+        let by_money = rule("vote", "period = \"14 days\", weight = \"contribution\"");
+        stages.push((format!("every payment also needs a vote of the {who}, of 14 days, by what each has given"), by_money));
+    }
+    let everywhere = |(words, stage): (String, String)| {
+        let edit = |kind: &Kind| (format!("decisions.{}.route.+", kind.name), format!("{{ name = \"safeguard\", {stage} }}"));
+        Amendment { words, edits: scenario.kinds.iter().filter(|kind| kind.moves_money).map(edit).collect() }
+    };
+    stages.into_iter().map(everywhere).collect()
+}
+
 /// Safeguards that some rules have: words, key and value.
-const SAFEGUARDS: [(&str, &str, &str); 7] = [
+const SAFEGUARDS: [(&str, &str, &str); 8] = [
     ("it takes half of all votes", "approval", "\"50%\""),
     ("it takes a tenth of all votes", "approval", "\"10%\""),
     ("it takes two thirds", "majority", "{ at_least = \"2/3\" }"),
     ("nobody has more than 1 % of the votes", "cap", "\"1%\""),
+    ("votes count by what each has given", "weight", "\"contribution\""),
     ("one member, one vote", "weight", "\"per_seat\""),
     ("objections stand without being judged", "judged_by", "\"nobody\""),
     ("the others judge each objection", "judged_by", "\"other_members\""),
@@ -112,7 +123,7 @@ fn of_stages(scenario: &Scenario, kind: &Kind) -> Vec<Amendment> {
     let path = |at: usize, key: &str| format!("decisions.{}.route.{}.{key}", kind.name, kind.route[at].name);
     for (at, stage) in kind.route.iter().enumerate() {
         let mut add = |words: &str, path: String, value: &str| {
-            drafts.push(Amendment::new(format!("at the {}, {words}", scenario.called(&stage.name)), path, value));
+            drafts.push(Amendment::new(format!("in the {} stage, {words}", scenario.called(&stage.name)), path, value));
         };
         let rule = path(at, &format!("{}.", stage.mechanism.key()));
         SAFEGUARDS.iter().for_each(|(words, key, value)| add(words, format!("{rule}{key}"), value));
@@ -132,7 +143,7 @@ fn of_stages(scenario: &Scenario, kind: &Kind) -> Vec<Amendment> {
             let places =
                 guards.enumerate().flat_map(|(at, keys)| keys.map(|(key, own)| (own == Some(limit)).then(|| path(at, key))));
             let words = format!(
-                "the {} begins above {2}{}, not {2}{3}",
+                "the {} stage begins above {2}{}, not {2}{3}",
                 scenario.called(&stage.name),
                 money(new),
                 scenario.currency,

@@ -4,6 +4,10 @@
 //! # Why
 //! Changes are ranked by what the adversary keeps, not by what it takes: losses of plans that pay alike lie far apart. Every winner is
 //! tried under every other change, or the change whose search was unluckiest would look best.
+//!
+//! Two adversaries plan anew, and count alike: one with the means that are enough today, one with as much as it needs. Against the
+//! second alone most changes tie, since whoever can buy every seat gets through any rule; the first alone would flatter a change that
+//! only makes an attack a little dearer.
 
 use super::amendments::{self, Amendment};
 use super::dials::two_digits;
@@ -19,10 +23,13 @@ use serde::Serialize;
 use std::ops::Range;
 
 /// Changes against which the adversary plans anew.
-const N_FINALISTS: usize = 6;
+const N_FINALISTS: usize = 5;
 
 /// A change that stops so much more of the good proposals, or leaves so much more lying, is safe as a closed shop is.
 const MOST_BURDEN: f64 = 0.15;
+
+/// A change helps if it surely takes this much from the adversary, share of all money: two searches of the same rules differ by less.
+const HELPS: f64 = 0.03;
 
 /// Budgets of the curves, shares of the budget that was given, or of twice what the best plan lays out.
 const BUDGETS: [f64; 5] = [0.1, 0.2, 0.35, 0.6, 1.0];
@@ -30,11 +37,13 @@ const BUDGETS: [f64; 5] = [0.1, 0.2, 0.35, 0.6, 1.0];
 /// What was found of changes.
 #[derive(Clone, Debug, Serialize)]
 pub struct Remedies {
+    /// What is enough for the best plan today, with a fifth to spare; major units.
+    pub means: f64,
     /// The rules as they are.
     pub baseline: Remedy,
     /// Changes of one rule, the best first.
     pub changes: Vec<Remedy>,
-    /// The best of them with the one that adds most.
+    /// Two changes, where they clearly leave the adversary less than the best one.
     pub pair: Option<Remedy>,
     /// Changes that were tried against the known plans.
     pub n_tried: usize,
@@ -49,14 +58,31 @@ pub struct Remedy {
     pub change: Amendment,
     /// Damage by the plan of each hole as it is; `None` where the change makes it impossible.
     pub old_plans: Vec<Option<Mean>>,
-    /// The best plan of an adversary who knows the change.
-    pub new_plan: Option<Attack>,
-    /// How much less the adversary gains than under the rules as they are, run by run; whoever would lose stays at home.
+    /// The best plans of adversaries who know the change: with [`Remedies::means`], and with all that the terms allow.
+    pub new_plans: [Option<Attack>; 2],
+    /// How much less they gain on average than under the rules as they are, run by run; whoever would lose stays at home.
     pub relief: Mean,
     /// What it costs where nobody attacks.
     pub burden: Burden,
     /// The largest damage that was found within each of some budgets, major units; only of the first rule sets.
     pub curve: Vec<(f64, Mean)>,
+}
+
+impl Remedy {
+    /// Whether it surely leaves the adversary less, by more than the luck of a search; or nothing.
+    pub fn helps(&self) -> bool {
+        self.relief.low > 0.0 && (self.relief.mean > HELPS || self.new_plans.iter().flatten().all(|plan| plan.gain.mean <= 0.0))
+    }
+
+    /// With its relief.
+    fn against(self, baseline: &Remedy, replicates: u64) -> Remedy {
+        let gain = |remedy: &Remedy, run: usize| {
+            let paying = remedy.new_plans.iter().flatten().filter(|attack| attack.gain.mean > 0.0);
+            paying.map(|attack| 0.5 * attack.runs[1][run]).sum::<f64>()
+        };
+        let less: Vec<f64> = (0..replicates as usize).map(|run| gain(baseline, run) - gain(&self, run)).collect();
+        Remedy { relief: Mean::of(&less, Kind::Mean).unwrap_or_default(), ..self }
+    }
 }
 
 /// Metrics of the same names where nobody attacks; `None` where no run has a value.
@@ -75,14 +101,15 @@ pub struct Burden {
 struct Candidate {
     change: Amendment,
     rules: Scenario,
-    best: Option<Plan>,
+    best: [Option<Plan>; 2],
     score: f64,
 }
 
 /// What all steps share.
 struct Inquest<'i, 'a> {
     lab: &'i mut Lab<'a>,
-    terms: &'i Terms,
+    /// Of both adversaries.
+    terms: [Terms; 2],
     holes: &'i Holes,
     archive: Vec<Plan>,
 }
@@ -93,11 +120,22 @@ struct Inquest<'i, 'a> {
 /// As [`Lab::run`].
 pub fn remedies(lab: &mut Lab, scenario: &Scenario, terms: &Terms, holes: &Holes) -> Result<Option<Remedies>, Halt> {
     let Some(worst) = holes.holes.first() else { return Ok(None) };
-    let mut inquest = Inquest { lab, terms, holes, archive: holes.archive.clone() };
+    let means = Money(two_digits(1.2 * worst.outlay * Money::MAJOR as f64)).min(terms.budget.unwrap_or(Money(u64::MAX)));
+    let mut inquest = Inquest {
+        lab,
+        terms: [Terms { budget: Some(means), ..terms.clone() }, terms.clone()],
+        holes,
+        archive: holes.archive.clone(),
+    };
     // Rules carry a plan only for what all plans have from the scenario.
     let candidate = |(change, rules): (Amendment, Scenario)| {
         let rules = under_attack(&rules, Some(&worst.adversary)).unwrap_or(rules);
-        Candidate { change, rules, best: Some(worst.adversary.clone()), score: 0.0 }
+        Candidate {
+            change,
+            rules,
+            best: [Some(means), terms.budget].map(|budget| Some(Plan { budget, ..worst.adversary.clone() })),
+            score: 0.0,
+        }
     };
     let as_it_is = candidate((Amendment::default(), scenario.clone()));
     let all: Vec<Candidate> = amendments::all(scenario).into_iter().map(candidate).collect();
@@ -105,11 +143,11 @@ pub fn remedies(lab: &mut Lab, scenario: &Scenario, terms: &Terms, holes: &Holes
     let mut field = inquest.bearable(&as_it_is, all)?;
     let n_too_costly = n_tried - field.len();
     let seconds = field.clone();
-    inquest.rank(&mut field, "known plans", terms.runs / 3)?;
+    inquest.rank(&mut field, "known plans", terms.runs / 2)?;
     field.truncate(3 * N_FINALISTS);
     inquest.replan(&mut field, "first answers", terms.runs * 2 / 3)?;
     field.truncate(N_FINALISTS);
-    inquest.replan(&mut field, "new plans", terms.runs)?;
+    inquest.replan(&mut field, "new plans", terms.runs * 4 / 3)?;
 
     let with_best = |second: Candidate| {
         let both = field.first()?.change.and(&second.change)?;
@@ -117,13 +155,17 @@ pub fn remedies(lab: &mut Lab, scenario: &Scenario, terms: &Terms, holes: &Holes
     };
     let mut pairs = inquest.bearable(&as_it_is, seconds.into_iter().filter_map(with_best).collect())?;
     inquest.rank(&mut pairs, "known plans", terms.runs / 3)?;
-    pairs.truncate(2);
-    inquest.replan(&mut pairs, "new plans", terms.runs / 3)?;
+    pairs.truncate(3);
+    inquest.replan(&mut pairs, "new plans", terms.runs / 2)?;
+
+    inquest.rank(&mut field, "pairs", terms.runs / 5)?;
 
     let baseline = inquest.verdict(&as_it_is, true)?;
-    let changes = field.iter().enumerate().map(|(at, one)| inquest.verdict(one, at < 2)).collect::<Result<_, Halt>>()?;
-    let pair = pairs.first().map(|pair| inquest.verdict(pair, true)).transpose()?;
-    Ok(Some(Remedies { baseline, changes, pair, n_tried, n_too_costly }))
+    let mut verdict =
+        |one, with_curve| inquest.verdict(one, with_curve).map(|remedy| remedy.against(&baseline, terms.replicates));
+    let changes = field.iter().enumerate().map(|(at, one)| verdict(one, at < 2)).collect::<Result<_, Halt>>()?;
+    let pair = pairs.first().filter(|pair| pair.score < field[0].score - HELPS).map(|pair| verdict(pair, true)).transpose()?;
+    Ok(Some(Remedies { means: means.major(), baseline, changes, pair, n_tried, n_too_costly }))
 }
 
 impl Inquest<'_, '_> {
@@ -139,14 +181,17 @@ impl Inquest<'_, '_> {
         Ok(field.into_iter().map(|(_, candidate)| candidate).collect())
     }
 
-    /// Lets all known plans race under each; the one that leaves the adversary least comes first.
+    /// Lets all known plans race under each; the one that leaves the adversaries least comes first.
     fn rank(&mut self, field: &mut [Candidate], step: &str, runs: u64) -> Result<(), Halt> {
-        let runs = runs / field.len().max(1) as u64;
-        for candidate in field.iter_mut() {
-            let mut search = Search::new(self.lab, &candidate.rules, self.terms, &format!("ranks after {step}"))?;
-            let ranking = search.race(search.enter(candidate.best.iter().chain(&self.archive).cloned()), 2, runs)?;
-            candidate.score = ranking.first().map_or(0.0, |best| search.score(best).max(0.0));
-            candidate.best = ranking.into_iter().next().map(|best| best.plan);
+        let each = runs / (2 * field.len().max(1)) as u64;
+        for Candidate { rules, best, score, .. } in field.iter_mut() {
+            *score = 0.0;
+            for (terms, best) in self.terms.iter().zip(best) {
+                let mut search = Search::new(self.lab, rules, terms, &format!("ranks after {step}"))?;
+                let ranking = search.race(search.enter(best.iter().chain(&self.archive).cloned()), 2, each)?;
+                *score += ranking.first().map_or(0.0, |first| 0.5 * search.score(first).max(0.0));
+                *best = plans_of(&ranking).into_iter().next();
+            }
         }
         field.sort_by(|one, other| one.score.total_cmp(&other.score));
         Ok(())
@@ -154,41 +199,46 @@ impl Inquest<'_, '_> {
 
     /// Searches under each, from openings and from known plans, and ranks them with all that was found.
     fn replan(&mut self, field: &mut [Candidate], step: &str, runs: u64) -> Result<(), Halt> {
-        let each = runs / field.len().max(1) as u64;
-        for candidate in field.iter_mut() {
-            let mut search = Search::new(self.lab, &candidate.rules, self.terms, step)?;
-            let (screened, _) = search.screen(each / 7)?;
-            let known: Vec<Plan> = candidate.best.iter().chain(&self.archive).cloned().collect();
-            candidate.best = plans_of(&search.refine(&screened, &known, each * 5 / 7)?).into_iter().next();
-            self.archive.extend(candidate.best.clone());
+        let each = runs / (2 * field.len().max(1)) as u64;
+        let n_known = self.archive.len();
+        for Candidate { change, rules, best, .. } in field.iter_mut() {
+            for (terms, best) in self.terms.iter().zip(best) {
+                // Each with luck of its own, since all profit from what one finds.
+                let mut search = Search::new(self.lab, rules, terms, &format!("{step} {:?}", change.edits))?;
+                let (screened, _) = search.screen(each / 7)?;
+                let known: Vec<Plan> = best.iter().chain(&self.archive).cloned().collect();
+                *best = plans_of(&search.refine(&screened, &known, each * 5 / 7)?).into_iter().next();
+                self.archive.extend(best.clone());
+            }
         }
-        self.rank(field, step, runs / 7)
+        self.rank(field, step, runs / 7)?;
+        // What is the best answer to no change any more would only take runs from the others.
+        self.archive.truncate(n_known);
+        self.archive.extend(field.iter().flat_map(|candidate| candidate.best.clone()).flatten());
+        Ok(())
     }
 
     fn verdict(&mut self, candidate: &Candidate, with_curve: bool) -> Result<Remedy, Halt> {
-        let burden = self.burdens(&[candidate], 0..self.terms.replicates)?[0];
-        let mut search = Search::new(self.lab, &candidate.rules, self.terms, "verdict")?;
+        let burden = self.burdens(&[candidate], 0..self.terms[1].replicates)?[0];
+        let mut search = Search::new(self.lab, &candidate.rules, &self.terms[1], "verdict")?;
         let mut old_plans = Vec::new();
         for hole in &self.holes.holes {
             old_plans.push(search.judge(&hole.adversary)?.map(|attack| attack.damage));
         }
-        let new_plan = candidate.best.as_ref().map_or(Ok(None), |plan| search.judge(plan))?;
-        let gain =
-            |run: usize| new_plan.as_ref().filter(|attack| attack.gain.mean > 0.0).map_or(0.0, |attack| attack.runs[1][run]);
-        let less: Vec<f64> = self.holes.holes[0].runs[1].iter().enumerate().map(|(run, before)| before - gain(run)).collect();
-        let relief = Mean::of(&less, Kind::Mean).unwrap_or_default();
+        let [modest, rich] = candidate.best.each_ref().map(|plan| plan.as_ref().map_or(Ok(None), |plan| search.judge(plan)));
+        let new_plans = [modest?, rich?];
         let curve = if with_curve { self.curve(candidate)? } else { Vec::new() };
-        Ok(Remedy { change: candidate.change.clone(), old_plans, new_plan, relief, burden, curve })
+        Ok(Remedy { change: candidate.change.clone(), old_plans, new_plans, relief: Mean::default(), burden, curve })
     }
 
     /// The largest damage within each budget; a plan for a small one is a start for the next.
     fn curve(&mut self, candidate: &Candidate) -> Result<Vec<(f64, Mean)>, Halt> {
         let (mut curve, mut known) = (Vec::new(), self.archive.clone());
         let worst = &self.holes.holes[0];
-        let most = self.terms.budget.map_or(2.0 * worst.outlay, Money::major);
+        let most = self.terms[1].budget.map_or(2.0 * worst.outlay, Money::major);
         for share in BUDGETS {
             let budget = Money(two_digits(share * most * Money::MAJOR as f64));
-            let terms = Terms { budget: Some(budget), ..self.terms.clone() };
+            let terms = Terms { budget: Some(budget), ..self.terms[1].clone() };
             let mut search = Search::new(self.lab, &candidate.rules, &terms, "curve")?;
             search.aim = Aim::Return(0.0);
             let (screened, _) = search.screen(terms.runs / 200)?;

@@ -150,7 +150,8 @@ impl Material {
         files.extend(self.scenarios.iter().filter(|(name, _)| text.contains(name.as_str())).map(|(name, text)| file(name, text)));
         // A part of a sweep draws no pictures, which take longest.
         let part = if c.chance(0.03) { "" } else { " --shard 0/1" };
-        let run = format!("sweep experiment.toml --threads 1 --time-limit 5 --out out{part}");
+        // The limit is for each run, and sixty of them must fit into the ten seconds of the whole command.
+        let run = format!("sweep experiment.toml --threads 1 --time-limit 0.1 --out out{part}");
         Input { files, steps: vec![line("sweep experiment.toml --dry-run --json"), line(&run)] }
     }
 
@@ -228,7 +229,7 @@ impl Material {
 fn lived(c: &mut Choices) -> Vec<String> {
     match c.index(40) {
         // Pictures take longer than all the rest.
-        0 if c.chance(0.2) => line("run input.toml --replicates 2 --threads 1 --time-limit 5 --out out"),
+        0 if c.chance(0.2) => line("run input.toml --replicates 2 --threads 1 --time-limit 1.5 --out out"),
         1..=4 => line("trace input.toml"),
         5 | 6 => line("trace input.toml --json --replicate 9"),
         7 | 8 => line("power input.toml"),

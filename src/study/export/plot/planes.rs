@@ -39,11 +39,12 @@ pub fn draw(picture: &Picture, planes: &[Plane]) -> Result<String, Error> {
 }
 
 fn look(track: usize) -> LineStyle {
-    track.checked_sub(1).map_or(LineStyle { ink: BLACK, dash: &[] }, |at| LOOKS[at % LOOKS.len()])
+    let coloured = track.checked_sub(1).and_then(|at| LOOKS.into_iter().filter(|look| look.ink != BLACK).cycle().nth(at));
+    coloured.unwrap_or(LineStyle { ink: BLACK, dash: &[] })
 }
 
 fn plane(canvas: &mut Canvas, plane: &Plane, room: Frame) {
-    let room = panel::headed(canvas, room, plane.heading, plane.note);
+    let room = panel::headed(canvas, room, plane.heading, &plane.note);
     let points = || plane.tracks.iter().flat_map(|track| &track.points);
     if points().next().is_none() {
         return panel::nothing(canvas, room, "no run has a value");
@@ -66,9 +67,19 @@ fn plane(canvas: &mut Canvas, plane: &Plane, room: Frame) {
         }
     }
     let mut taken: Vec<Frame> = points().map(|[x, y]| Frame::around(at(x[1], y[1]), 3.5)).collect();
+    // Dots that cover each other have their marks together.
+    let mut marks: Vec<((f64, f64), String)> = Vec::new();
     for (track, [x, y]) in plane.tracks.iter().filter_map(|track| Some((track, track.points.last()?))) {
-        let place = free_place(at(x[1], y[1]), width_of(&track.mark, VALUE), &taken);
-        canvas.text(&track.mark, (place.left, place.top), Anchor::Left, VALUE);
+        let dot = at(x[1], y[1]);
+        match marks.iter_mut().find(|(other, _)| Frame::around(*other, 3.0).meets(&Frame::around(dot, 3.0))) {
+            Some((_, mark)) => *mark += &format!(", {}", track.mark),
+            None => marks.push((dot, track.mark.clone())),
+        }
+    }
+    taken.push(Frame { left: room.right, right: f64::MAX, top: f64::MIN, bottom: f64::MAX });
+    for (dot, mark) in marks {
+        let place = free_place(dot, width_of(&mark, VALUE), &taken);
+        canvas.text(&mark, (place.left, place.top), Anchor::Left, VALUE);
         taken.push(place);
     }
 }

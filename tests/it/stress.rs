@@ -1,0 +1,143 @@
+//! `folkmoot stress` where the answer is known. How good its search is, planted holes judge: `src/study/tests`.
+
+use crate::attack::{PLAIN, edited};
+use crate::cli::{Place, code, stderr, stdout};
+use folkmoot::folder::{Checkpoint, Subject};
+use folkmoot::stress::{Halt, Lab, Terms, holes};
+use serde_json::{Value, json};
+use std::fs;
+use std::sync::atomic::{AtomicBool, Ordering};
+
+/// Nobody can buy the board, but it reads little, and silence passes.
+const INATTENTIVE: [(&str, &str); 6] = [
+    (
+        "decisions.operational.route.board",
+        "{ name = \"board\", optimistic = { body = \"board\", window = \"2 days\", objections = { seats = 1 } } }",
+    ),
+    ("people.board.attention", "0.01"),
+    ("prices.groups.board", "{ sum = 90_000_000 }"),
+    ("cells.office.work", "{ arrivals = 0.1, size = 100 }"),
+    ("horizon", "30 days"),
+    ("adversary", "none"),
+];
+
+fn place() -> Place {
+    let place = Place::new();
+    fs::write(place.path("plain.toml"), edited(PLAIN, &INATTENTIVE).resolved).expect("it can be written");
+    place
+}
+
+fn stress(place: &Place, options: &str) -> std::process::Output {
+    place.folkmoot(&format!("stress plain.toml --runs 600 --replicates 30 {options}").split(' ').collect::<Vec<&str>>())
+}
+
+fn object(place: &Place, options: &str) -> Value {
+    let done = stress(place, &format!("--json --force {options}"));
+    assert_eq!(code(&done), 0, "{}", stdout(&done));
+    serde_json::from_str(&stdout(&done)).expect("one object")
+}
+
+fn mean(of: &Value) -> f64 {
+    of["mean"].as_f64().unwrap_or_else(|| panic!("no mean in {of}"))
+}
+
+#[test]
+fn what_is_found_is_what_run_gives_of_the_file_that_is_left() {
+    let place = place();
+    let worst = &object(&place, "--no-changes --out s")["attacks"]["holes"][0];
+    assert!(mean(&worst["gain"]) > 0.85, "{worst}");
+    let run = place.folkmoot(&["run", "s/attack-1.toml", "--replicates", "30", "--json"]);
+    let run: Value = serde_json::from_str(&stdout(&run)).expect("one object");
+    for (own, metric) in [("damage", "drained_share"), ("price", "attack_cost")] {
+        assert!((mean(&worst[own]) - mean(&run["metrics"][metric])).abs() < 1e-9, "{metric}");
+    }
+}
+
+#[test]
+fn where_nobody_can_attack_nothing_is_found_and_nothing_older_is_left() {
+    let place = place();
+    object(&place, "--no-changes --out s");
+    let found = &object(&place, "--budget 0 --out s")["attacks"];
+    assert_eq!([&found["holes"], &found["cheapest"], &found["best_try"]], [&json!([]), &Value::Null, &Value::Null]);
+    assert!(!place.path("s/attack-1.toml").exists());
+    assert!(stdout(&stress(&place, "--budget 0")).contains("no proof of safety"));
+}
+
+/// With covers that are worth nothing, since readers put up with some overcharging of good work although they see it.
+#[test]
+fn theft_by_inattention_vanishes_where_attention_is_free_and_detection_certain() {
+    let place = place();
+    let bare = [
+        &INATTENTIVE[..5],
+        &[("adversary.merit", "0"), ("people.board.theta", "0"), ("people.board.own_benefit", "0"), ("adversary.risk", "0")],
+    ];
+    fs::write(place.path("plain.toml"), edited(PLAIN, &bare.concat()).resolved).expect("it can be written");
+    assert_ne!(object(&place, "--no-changes")["attacks"]["holes"], json!([]));
+    assert_eq!(object(&place, "--set people.board.attention=100000")["attacks"]["holes"], json!([]));
+}
+
+#[test]
+fn the_change_that_closes_the_hole_comes_first_on_any_number_of_threads() {
+    let place = place();
+    let unwatched = "--set people.board.attention=100 --set decisions.operational.route.board.when.cost_above=500";
+    let [one, two] =
+        [1, 2].map(|threads| object(&place, &format!("{unwatched} --moves below_limit --threads {threads} --out s{threads}")));
+    assert_eq!(one, two);
+    let best = &one["remedies"]["changes"][0];
+    assert!(mean(&one["attacks"]["holes"][0]["gain"]) > 0.8 && mean(&best["relief"]) > 0.7, "{best}");
+    let pictures = ["plots/loss.png", "plots/errors.svg"].into_iter().filter(|_| cfg!(feature = "plots"));
+    for name in pictures.chain(["attacks.csv", "changes.csv", "change-A.toml"]) {
+        let [one, two] = ["s1", "s2"].map(|folder| fs::read(place.path(folder).join(name)).expect("it is there"));
+        assert!(one == two, "{name}");
+    }
+}
+
+#[test]
+fn one_member_who_may_veto_can_stop_and_turn_everything() {
+    let place = place();
+    for goal in ["standstill", "control"] {
+        let found = object(
+            &place,
+            &format!("--goal {goal} --no-changes --set prices.groups.board.sum=10 --set cells.office.work.arrivals=1"),
+        );
+        let worst = &found["attacks"]["holes"][0];
+        assert!(mean(&worst["damage"]) > 0.9, "{worst}");
+    }
+}
+
+#[test]
+fn an_interrupted_search_ends_the_same_without_running_anything_twice() {
+    let (scenario, place) = (edited(PLAIN, &INATTENTIVE), Place::new());
+    let terms = Terms { runs: 600, replicates: 30, ..Terms::usual(&scenario) };
+    let search = |folder: &str, most: u64| {
+        let subject = Subject { file: "journal", noun: "search", head: "plain".to_owned() };
+        let (mut journal, earlier) = Checkpoint::open(&place.path(folder), &subject, true, |_, _| true)?;
+        let stop = AtomicBool::new(false);
+        let progress = |runs| stop.store(runs > most, Ordering::Relaxed);
+        holes(&mut Lab::new(&scenario, 2, &stop, &progress)?.with_journal(&mut journal, earlier), &scenario, &terms)
+            .map(|found| json!(found))
+    };
+    assert!(matches!(search("parts", 300), Err(Halt::Interruption)));
+    assert_eq!(search("parts", u64::MAX).expect("it goes on"), search("whole", u64::MAX).expect("it ends"));
+    let [parts, whole] = ["parts/journal", "whole/journal"].map(|name| fs::read(place.path(name)).expect("it is there"));
+    assert!(parts == whole);
+}
+
+#[test]
+fn a_broken_limit_has_an_exit_code_of_its_own_and_a_wrong_one_leaves_nothing() {
+    let place = place();
+    let limit = |rest: &str| format!("[[limit]]\nin_fewer_than = \"1/20\"\n{rest}");
+    let cases = [
+        (limit("budgt = 1"), 2, "limits.toml:3"),
+        (limit("damage_above = 1"), 2, "less than everything"),
+        ("limit = []".to_owned(), 2, "at least one limit"),
+        (limit("budget = 2_049"), 0, "Holds"),
+        (limit("budget = 2_050"), 4, "BROKEN"),
+    ];
+    for (text, expected, words) in cases {
+        fs::write(place.path("limits.toml"), &text).expect("it can be written");
+        let done = stress(&place, "--gate limits.toml --force --out g");
+        let said = stdout(&done) + &stderr(&done);
+        assert!(code(&done) == expected && said.contains(words) && place.path("g").exists() == (expected != 2), "{text}: {said}");
+    }
+}
