@@ -21,6 +21,7 @@ mod ending;
 mod folders;
 mod fuzz;
 mod groups;
+mod history;
 mod laws;
 mod mechanisms;
 mod offices;

@@ -57,7 +57,7 @@ impl Case<'_> {
         }
         text += &format!(". {}", capital(&how(attack)));
         if made > 0.0 {
-            text += &format!(" Of {} such requests in a run, {} are paid.", digits(made), digits(paid));
+            text += &format!(" Requests in a run: {} made, {} paid.", digits(made), digits(paid));
         }
         paragraph(&capital(&text), "") + &self.replay(attack, stem)
     }
@@ -100,7 +100,7 @@ impl Case<'_> {
             let [kind, stage] = [&bound.kind, &bound.stage].map(|name| self.scenario.called(name));
             vec![format!("  {kind}: {stage}"), cell(bound.against_all), cell(bound.unopposed)]
         };
-        let head = header("Through a stage by force,against all others,if nobody else takes part");
+        let head = header("Buying a stage outright,against all others,if nobody else takes part");
         let text = format!("\n{}\n", aligned(std::iter::once(head).chain(bounds.iter().map(row))));
         let prices = &self.scenario.organisation.prices;
         let funds = Money((found.funds * Money::MAJOR as f64) as u64);
@@ -109,7 +109,7 @@ impl Case<'_> {
         let but = if prices.groups.is_empty() { "" } else { " (other sums in some groups)" };
         let assumed = format!(
             "Assumed, see `[prices]`: anybody can be won over for {insider}{but} and what it has put in, a request costs {request}, \
-             a vote about {bribe}. Thieves keep their seats and what they took."
+             a vote about {bribe}. Thieves keep their seats and what they took, and nobody freezes payments."
         );
         let [run, all] = found.openings.map(|n| thousands(n as u64));
         let mut not_tried = format!("Not tried: {NOT_SIMULATED}.");
@@ -183,7 +183,7 @@ pub fn verb(goal: Goal) -> &'static str {
 }
 
 pub fn percent(share: f64) -> String {
-    format!("{} %", digits(100.0 * share))
+    if share > 0.0 && share < 0.0005 { "under 0.1 %".to_owned() } else { format!("{} %", digits(100.0 * share)) }
 }
 
 /// `76 % of the money (74 to 77)`.

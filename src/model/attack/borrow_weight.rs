@@ -40,7 +40,7 @@ impl Tactic for BorrowWeight {
     }
 
     fn told(&self, wording: &Wording) -> String {
-        format!("borrows up to {} tokens for {} with each request", (wording.votes)(self.tokens), self.lasts)
+        format!("borrows {} tokens, or all that are lent, for {} with each request", (wording.votes)(self.tokens), self.lasts)
     }
 
     fn sketches(target: &Target) -> Vec<BorrowWeight> {

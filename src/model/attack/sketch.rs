@@ -108,11 +108,12 @@ impl Wording<'_> {
         if at.0 == 0 { String::new() } else { format!(" {word} day {}", text::number(at.in_days())) }
     }
 
-    /// `two of the board, the richest first`.
+    /// `the richest two of the board`.
     pub(super) fn members(&self, body: &str, seats: u32, pick: Pick) -> String {
         let who = match pick {
             Pick::Cheapest => "",
             Pick::Richest => "the richest ",
+            Pick::First if seats == 1 => return format!("whoever signs for the {}", (self.called)(body)),
             Pick::First => "the first ",
         };
         format!("{who}{} of the {}", text::count(seats), (self.called)(body))

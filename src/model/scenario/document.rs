@@ -199,7 +199,7 @@ pub fn name_of<'n>(node: &'n Node) -> Option<&'n str> {
 }
 
 /// Gives every stage without a name that of its mechanism, numbered from the second of a kind on.
-fn name_stages(root: &mut DeTable) {
+pub fn name_stages(root: &mut DeTable) {
     let Some(DeValue::Table(kinds)) = root.get_mut("decisions").map(Spanned::get_mut) else { return };
     for (_, kind) in kinds.iter_mut() {
         let DeValue::Table(kind) = kind.get_mut() else { continue };

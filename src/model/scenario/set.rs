@@ -6,7 +6,7 @@
 //! Two words hold a study's own control: `none` takes a whole part out (`exit=none`, `adversary=none`, a stage of a route, a move of a
 //! plan), `unchanged` leaves what is there. A path that ends in `+` adds to the end of a list.
 
-use super::document::{Document, Node, name_of, position};
+use super::document::{Document, Node, name_of, name_stages, position};
 use super::problem::Problems;
 use super::{example, wording};
 use std::borrow::Cow;
@@ -67,6 +67,7 @@ pub fn set<'t>(document: &mut Document<'t>, path: &'t str, value: &'t str) -> Re
     }
     let mut root = std::mem::take(&mut document.root);
     let outcome = insert(&mut root, &segments, 0, value);
+    name_stages(&mut root);
     document.root = root;
     outcome.map_err(|lost| {
         let problem = document.problem(Some(lost.span), lost.message);
