@@ -539,9 +539,9 @@ fn a_share_of_40_is_a_wrong_request() {
         "objections = { weight = 40 }",
         &expect![[r#"
             error: expected a share between 0 and 1, found 40
-               --> small.toml:120:25
+               --> small.toml:132:25
                 |
-            120 | objections = { weight = 40 }              # assumed: one alone cannot stop the work
+            132 | objections = { weight = 40 }              # assumed: one alone cannot stop the work
                 |                         ^^
             hint: shares are fractions; 40 percent is `0.4`
         "#]],
@@ -555,9 +555,9 @@ fn a_body_that_is_not_there_is_a_wrong_request() {
         "consent = { body = \"kernel\" }",
         &expect![[r#"
             error: there is no body `kernel`
-               --> small.toml:108:20
+               --> small.toml:120:20
                 |
-            108 | consent = { body = "kernel" }
+            120 | consent = { body = "kernel" }
                 |                    ^^^^^^^^
             hint: expected `stakeholders`, `core`, `playbooks`, `research` or `gardens`
         "#]],
