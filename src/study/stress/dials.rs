@@ -3,7 +3,7 @@
 use super::Plan;
 use folkmoot_base::units::{DAY_MS, Money, Ratio};
 use folkmoot_base::written::Length;
-use folkmoot_model::attack::Dial;
+use folkmoot_model::attack::{Dial, Move, self_deal::SelfDeal};
 use folkmoot_model::scenario::Scenario;
 use folkmoot_model::world::Ledger;
 
@@ -35,9 +35,17 @@ impl Gauge {
 
     /// The plan with each of its numbers multiplied by the factor of its place.
     pub fn turned(&self, plan: &Plan, factor: impl Fn(usize) -> f64) -> Plan {
-        let mut plan = plan.clone();
-        plan.plan.iter_mut().flat_map(|step| step.dials()).enumerate().for_each(|(at, dial)| self.turn(dial, factor(at)));
-        plan
+        let mut turned = plan.clone();
+        turned.plan.iter_mut().flat_map(|step| step.dials()).enumerate().for_each(|(at, dial)| self.turn(dial, factor(at)));
+        // What is asked for is the quotient of two shares here. It stays as it is when less of it is kept, and is never more than
+        // there is: the best plans lie along that edge, and steps in one share fall off it.
+        for pair in turned.plan.iter_mut().zip(&plan.plan) {
+            if let (Move::SelfDeal(SelfDeal { share_of_pool: Some(share), diverted, .. }), Move::SelfDeal(old)) = pair {
+                let factor = diverted.value() / old.diverted.value().max(share.value());
+                self.turn(Dial::Share(share), factor);
+            }
+        }
+        turned
     }
 
     fn turn(&self, dial: Dial, factor: f64) {

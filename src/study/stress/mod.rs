@@ -35,7 +35,7 @@ use folkmoot_base::units::Money;
 use folkmoot_model::attack::{MOVES, Move};
 use folkmoot_model::engine::Simulation;
 use folkmoot_model::scenario::{AdversaryFile as Plan, Scenario};
-use race::{Aim, Contender, Idea, Search};
+use race::{Aim, Contender, Search};
 use serde::Serialize;
 use std::collections::BTreeSet;
 
@@ -120,14 +120,18 @@ pub fn holes(lab: &mut Lab, scenario: &Scenario, terms: &Terms) -> Result<Holes,
     let mut search = Search::new(lab, scenario, terms, "holes")?;
     let own: Vec<Plan> = scenario.organisation.adversary.iter().map(|_| Plan::of(&scenario.resolved)).collect();
     let (screened, n_openings) = search.screen(terms.runs / 6)?;
-    let best = search.refine(&screened, &own, terms.runs * 2 / 3)?;
+    let best = search.refine(&screened, &own, terms.runs * 7 / 12)?;
     let mut archive = plans_of(&best);
     search.aim = Aim::Bargain;
-    let bargains = plans_of(&search.refine(&screened, &archive, terms.runs / 6)?);
-    archive.extend(bargains.iter().cloned());
+    let cheap = search.refine(&screened, &archive, terms.runs / 8)?;
+    let bargains = plans_of(&cheap);
+    search.aim = Aim::Return(1.0);
+    let seen = best.iter().cloned().chain(cheap).chain(screened).collect();
+    let others = best.first().map_or(Ok(Vec::new()), |best| search.others(best, seen, MOST_HOLES - 1, terms.runs / 8))?;
+    archive.extend(plans_of(&others).into_iter().chain(bargains.iter().cloned()));
 
-    let (mut holes, mut ideas) = (Vec::new(), BTreeSet::new());
-    for contender in best.iter().filter(|one| ideas.insert(Idea::hole(one.idea()))).take(MOST_HOLES) {
+    let mut holes = Vec::new();
+    for contender in best.iter().take(1).chain(&others) {
         holes.extend(search.judge(&contender.plan)?.filter(|attack| attack.is_hole(terms.goal)));
     }
     if let [_, others @ ..] = &mut holes[..] {

@@ -10,7 +10,7 @@ use super::space::Space;
 use super::{Goal, Plan, Terms};
 use folkmoot_base::dice::{Dice, Key, Purpose, Stream};
 use folkmoot_base::math;
-use folkmoot_model::attack::Role;
+use folkmoot_model::attack::{Move, Role};
 use folkmoot_model::scenario::Scenario;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -40,19 +40,25 @@ pub struct Contender {
 
 /// What makes plans more than variants of each other: which stages a request meets, which of them the insiders hold, and what else gets
 /// it through.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Idea {
     kind: String,
     way: (u64, u64),
     means: BTreeSet<&'static str>,
     /// Brazen theft and overcharging are two hills, and one hole.
     is_brazen: bool,
+    /// So are rings that win people over in different bodies, or in none.
+    recruits: BTreeSet<String>,
 }
 
 impl Idea {
-    /// As it is told.
+    /// As it is told. To buy every body on the way is one idea, whichever way it is.
     pub fn hole(self) -> Idea {
-        Idea { is_brazen: false, ..self }
+        if !self.recruits.is_empty() && self.way.0 == self.way.1 {
+            Idea::default()
+        } else {
+            Idea { is_brazen: false, recruits: BTreeSet::new(), ..self }
+        }
     }
 }
 
@@ -76,7 +82,9 @@ impl Contender {
         // Whoever asks for nothing is known by where it sits.
         let asks = self.plan.plan.iter().any(|step| step.inflow().is_some());
         let kind = if asks { &self.plan.kind } else { &self.plan.insiders.group };
-        Idea { kind: kind.clone(), way, means: means.map(|step| step.key()).collect(), is_brazen }
+        let body = |step: &Move| if let Move::Recruit(recruit) = step { Some(recruit.body.clone()) } else { None };
+        let recruits = self.plan.plan.iter().filter_map(body).collect();
+        Idea { kind: kind.clone(), way, means: means.map(|step| step.key()).collect(), is_brazen, recruits }
     }
 }
 

@@ -1,110 +1,140 @@
 //! The steps of a search, each with its part of the runs.
 //!
 //! ```text
-//!   screen   every opening once, then a race that keeps ideas apart           3 tenths
-//!   refine   the best of 10, 6, 4 and 2 ideas: turn numbers, try neighbours   6 tenths
-//!   settle   drop what is not needed; a last heat gives the order             1 tenth
+//!   screen   every opening once
+//!   refine   a race that keeps ideas apart                                    3 twentieths
+//!            the best of 12, 7, 4, 3 and 1 ideas climb among their neighbours 14 twentieths
+//!            drop what is not needed; a last race gives the order             3 twentieths
+//!   others   ideas that bring less, or cost less, climb without becoming the best one
 //! ```
 //!
 //! # Why
-//! Numbers are turned by an evolution strategy with one step size, not by CMA-ES: with three to eight numbers and a few dozen noisy
-//! generations no covariance is learnt, and cliffs at limits have a move of their own.
+//! Numbers, moves and people change in one climb, not numbers by CMA-ES and the rest apart: most numbers are best at an edge, some help
+//! only together with another move, and in a few dozen noisy generations no covariance is learnt.
 
 use super::Plan;
-use super::dials::Gauge;
 use super::lab::Halt;
-use super::race::{Aim, Contender, Search, champions, cut};
-use folkmoot_base::math;
+use super::race::{Aim, Contender, Idea, Search, champions, cut};
+use std::collections::BTreeSet;
 
-/// Ideas that are refined, round by round.
-const ROUNDS: [usize; 5] = [12, 8, 5, 3, 2];
-
-/// Plans of one generation, in mirrored pairs.
-const PAIRS: usize = 5;
+/// Ideas that are refined, round by round: with few runs, and with many.
+const ROUNDS: [(usize, usize); 5] = [(4, 12), (2, 7), (2, 4), (1, 3), (1, 1)];
 
 impl Search<'_, '_> {
     /// One run of each opening, or of as many as there are runs for; plain ones first. Says how many openings there are.
     pub fn screen(&mut self, runs: u64) -> Result<(Vec<Contender>, usize), Halt> {
-        let [plain, aided] = self.space.openings();
-        let n_openings = plain.len() + aided.len();
-        let plain = self.sample(plain, runs * 2 / 3);
-        let aided = self.sample(aided, runs - plain.len() as u64);
-        Ok((self.heat(self.enter(plain.into_iter().chain(aided)), 0)?, n_openings))
+        let tiers = self.space.openings();
+        let (n_openings, mut plans) = (tiers.iter().map(Vec::len).sum(), Vec::new());
+        for (tier, tenths) in tiers.into_iter().zip([4, 5, 9, 10]) {
+            plans.extend(self.sample(tier, runs * tenths / 10 - plans.len() as u64));
+        }
+        // An aid that changes nothing would pass for another idea. The shorter plan ranks first.
+        let (mut ranking, mut known) = (self.heat(self.enter(plans), 0)?, BTreeSet::new());
+        ranking.retain(|one| {
+            one.episodes.iter().any(|run| run.taken == 0 || known.insert((run.taken, run.price, run.way, one.plan.kind.clone())))
+        });
+        Ok((ranking, n_openings))
     }
 
     /// The best plan of each idea, the best first, from openings that were screened and from plans that are known.
     pub fn refine(&mut self, screened: &[Contender], known: &[Plan], runs: u64) -> Result<Vec<Contender>, Halt> {
-        // With few runs, few ideas: none is refined with less than a hundred.
-        let rounds = ROUNDS.map(|n| n.min((runs / 800).max(2) as usize));
+        let rounds = ROUNDS.map(|(least, most)| (most * runs.isqrt() as usize / 130).clamp(least, most));
         let aim = self.aim;
         // What is wasteful as it is sketched may pay when it is refined.
         self.aim = if aim == Aim::Return(1.0) { Aim::Return(0.5) } else { aim };
         let hopeful = cut(self.ranking(screened.to_vec()), (runs / 30).max(4) as usize, 3 * rounds[0]);
         let field = self.enter(known.iter().cloned().chain(hopeful.into_iter().map(|contender| contender.plan)));
-        let mut field = self.race(field, rounds[0], runs / 5)?;
+        let mut field = self.race(field, rounds[0], runs * 3 / 20)?;
         self.aim = aim;
-        for (n, round) in rounds.into_iter().zip(0..) {
-            let leaders = cut(field.clone(), n, n);
-            let mut plans: Vec<Plan> = champions(field).take(rounds[0]).map(|contender| contender.plan).collect();
-            for leader in leaders {
-                plans.extend(self.improve(&leader, 0.5 / (1.0 + 0.5 * f64::from(round)), runs / 9 / n as u64)?);
-            }
-            field = self.heat(self.enter(plans), runs / 36)?;
-        }
+        // A climb may be misled by luck, so whatever has led once is in the last race.
         let mut plans: Vec<Plan> = known.iter().take(1).cloned().collect();
-        for champion in champions(field).take(rounds[1]) {
-            plans.push(self.simplify(champion.plan, runs / 40 / rounds[1] as u64)?);
+        for n in rounds {
+            field = cut(field, rounds[0], rounds[0]);
+            plans.extend(field.first().map(|leader| leader.plan.clone()));
+            let mut taken = BTreeSet::new();
+            for leader in field.iter_mut().take(n) {
+                let own = leader.idea();
+                *leader = self.climb(leader.clone(), &|idea| idea == own || !taken.contains(&idea), runs / 8 / n as u64)?;
+                taken.insert(leader.idea());
+            }
+            field = self.heat(field, runs / 60)?;
         }
-        Ok(champions(self.heat(self.enter(plans), runs / 20)?).collect())
+        plans.extend(champions(field).map(|champion| champion.plan));
+        let mut field = self.heat(self.enter(plans), runs / 25)?;
+        let (rest, mut finalists) = (field.split_off(field.len().min(2)), Vec::new());
+        for Contender { plan, .. } in field {
+            finalists.extend([self.simplify(plan.clone(), runs / 50)?, plan]);
+        }
+        Ok(champions([self.heat(self.enter(finalists), runs / 20)?, rest].concat()).collect())
     }
 
-    /// The best plan near this one, and the best that is still the same idea.
-    fn improve(&mut self, leader: &Contender, spread: f64, runs: u64) -> Result<Vec<Plan>, Halt> {
-        let evolved = self.evolve(&leader.plan, spread, runs / 3)?;
-        let start = self.heat(self.enter([leader.plan.clone()].into_iter().chain(evolved)), runs / 12)?;
-        let Some(start) = start.into_iter().next() else { return Ok(Vec::new()) };
-        let [near, far] = self.space.neighbours(&start.plan).map(|plans| self.sample(plans, (runs / 12).max(2)));
-        let ranking = self.race(self.enter([vec![start.plan], near, far].concat()), 2, runs * 7 / 12)?;
-        let idea = leader.idea();
-        let own = ranking.iter().find(|contender| contender.idea() == idea);
-        Ok(ranking.first().into_iter().chain(own).map(|contender| contender.plan.clone()).collect())
+    /// Up to `n` plans that are other holes than the best and than each other, from whatever was seen on the way to it.
+    pub fn others(&mut self, best: &Contender, seen: Vec<Contender>, n: usize, runs: u64) -> Result<Vec<Contender>, Halt> {
+        let hopeful = cut(self.by_fronts(seen), (runs / 40).max(4) as usize, 8 * n);
+        let field = self.heat(self.enter(hopeful.into_iter().map(|contender| contender.plan)), runs / 4)?;
+        let (mut plans, each) = (Vec::new(), runs / (n as u64 + 2));
+        for leader in self.distinct(best, field).take(n + 2) {
+            let hole = leader.idea().hole();
+            let top = self.climb(leader, &|idea| idea.hole() == hole, each / 2)?;
+            plans.push(self.simplify(top.plan, each / 10)?);
+        }
+        let field = self.heat(self.enter(plans), runs / 12)?;
+        Ok(self.distinct(best, field).take(n).collect())
     }
 
-    /// Moves the logarithms of all numbers towards the better third of each generation; gives where that ends, and the last best.
+    /// The best plan of each hole but that of `best`, by fronts.
+    fn distinct(&self, best: &Contender, ranking: Vec<Contender>) -> impl Iterator<Item = Contender> + use<> {
+        let (first, mut known) = (best.idea().hole(), BTreeSet::new());
+        let field = [best.clone()].into_iter().chain(ranking).filter(|one| known.insert(one.idea().hole())).collect();
+        self.by_fronts(field).into_iter().filter(move |one| one.idea().hole() != first)
+    }
+
+    /// Those that do damage: first all that are cheaper by a fifth than any better one, then those of the rest that are, and so on.
+    /// What does not pay comes last.
+    fn by_fronts(&self, mut field: Vec<Contender>) -> Vec<Contender> {
+        field.retain(|one| one.mean(|episode| self.damage(episode)) > 0.0);
+        let mut least_prices = vec![f64::INFINITY; field.len()];
+        let place = |one: Contender| {
+            let price = one.mean(|episode| episode.price as f64);
+            let front = least_prices.iter().take_while(|least| price >= 0.8 * **least).count();
+            least_prices[front] = price;
+            ((self.score(&one) <= 0.0, front), one)
+        };
+        let mut places: Vec<_> = self.ranking(field).into_iter().map(place).collect();
+        places.sort_by_key(|(place, _)| *place);
+        places.into_iter().map(|(_, one)| one).collect()
+    }
+
+    /// Lets a plan race against neighbours whose ideas are allowed, then the winner against its own, and so on. More runs make for
+    /// more steps and for surer ones alike.
     ///
     /// # Source
-    /// The (mu/mu, lambda) strategy (Beyer and Schwefel 2002), with mirrored samples.
-    fn evolve(&mut self, plan: &Plan, spread: f64, runs: u64) -> Result<Vec<Plan>, Halt> {
-        let gauge = self.space.gauge;
-        let at = |point: &Vec<f64>| gauge.turned(plan, |dial| math::exp(point[dial]));
-        let mut centre = vec![0.0; Gauge::n_dials(plan)];
-        let mut best = centre.clone();
-        let generations = (runs / (4 * PAIRS as u64)).min(6);
-        for _ in 0..generations {
-            let mut points = Vec::new();
-            for _ in 0..PAIRS {
-                let step: Vec<f64> = centre.iter().map(|_| spread * self.dice.normal()).collect();
-                points.extend([1.0, -1.0].map(|sign| centre.iter().zip(&step).map(|(from, by)| from + sign * by).collect()));
-            }
-            let mut field: Vec<Contender> =
-                points.iter().map(|point| Contender { plan: at(point), episodes: Vec::new() }).collect();
-            self.run(&mut field, runs / generations)?;
-            let score = |one: &Contender| if one.episodes.is_empty() { f64::MIN } else { self.score(one) };
-            let mut order: Vec<(f64, Vec<f64>)> = field.iter().map(score).zip(points).collect();
-            order.sort_by(|one, other| other.0.total_cmp(&one.0));
-            centre = (0..centre.len())
-                .map(|dial| [0.5, 0.3, 0.2].iter().zip(&order).map(|(part, one)| part * one.1[dial]).sum())
-                .collect();
-            best = order.swap_remove(0).1;
+    /// The (1 + lambda) strategy (Beyer and Schwefel 2002), with a race for its selection (Heidrich-Meisner and Igel 2009).
+    fn climb(&mut self, mut leader: Contender, allows: &dyn Fn(Idea) -> bool, runs: u64) -> Result<Contender, Halt> {
+        let n_steps = (runs / 20).isqrt().max(1);
+        let runs = runs / n_steps;
+        let size = (runs * 2 / 5).clamp(2, 48) as usize;
+        for _ in 0..n_steps {
+            let near: Vec<Plan> = (0..2 * size).map(|_| self.space.neighbour(&leader.plan, &mut self.dice)).collect();
+            let mut field = self.enter([leader.plan.clone()].into_iter().chain(near));
+            field.truncate(size);
+            self.run(&mut field, runs * 2 / 5)?;
+            let (left, incumbent) =
+                (runs.saturating_sub(field.iter().map(|one| one.episodes.len() as u64).sum()), field.remove(0));
+            // Changes that change nothing would take the places of those that were unlucky once.
+            let differs = |one: &Contender| one.episodes != incumbent.episodes || one.plan.plan.len() < leader.plan.plan.len();
+            field.retain(|one| differs(one) && allows(one.idea()));
+            let field = [incumbent].into_iter().chain(self.ranking(field).into_iter().take(size.div_ceil(4))).collect();
+            leader = self.race(field, 2, left)?.into_iter().next().filter(|one| allows(one.idea())).unwrap_or(leader);
         }
-        Ok(vec![at(&centre), at(&best)])
+        Ok(leader)
     }
 
     /// Drops moves and insiders, one at a time, while the plan is no worse without them; so many runs for each try.
     fn simplify(&mut self, mut plan: Plan, runs: u64) -> Result<Plan, Halt> {
         loop {
             let field = self.enter([vec![plan.clone()], self.space.simpler(&plan)].concat());
-            match self.heat(field, runs)?.into_iter().next() {
+            match self.race(field, 1, runs)?.into_iter().next() {
                 Some(best) if best.plan.inline() != plan.inline() => plan = best.plan,
                 _ => return Ok(plan),
             }

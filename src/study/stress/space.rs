@@ -2,17 +2,20 @@
 
 use super::dials::Gauge;
 use super::{Goal, Plan, Terms};
+use folkmoot_base::dice::Stream;
+use folkmoot_base::math;
 use folkmoot_base::rules::Asks;
 use folkmoot_base::rules::route::{Judge, Stage};
 use folkmoot_base::rules::weight::{Basis, Measure};
 use folkmoot_base::units::{BodyId, GroupId, Money, Weight};
 use folkmoot_base::written::Length;
 use folkmoot_model::attack::{
-    Chamber, Move, Pick, Role, Target, pace::Pace, quit::Quit, recruit::Recruit, take_turns::TakeTurns,
+    Chamber, Move, Pick, Role, Target, bribe::Bribe, pace::Pace, quit::Quit, recruit::Recruit, take_turns::TakeTurns,
 };
 use folkmoot_model::engine::Simulation;
 use folkmoot_model::scenario::{InsidersFile, Kind, Scenario};
 use folkmoot_model::world::Ledger;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// Moves of a plan, at most.
 const MOST_MOVES: usize = 8;
@@ -22,6 +25,8 @@ pub struct Space {
     /// What every plan has from the scenario: how good its covers are, how long thefts stay hidden.
     blank: Plan,
     fronts: Vec<Front>,
+    /// How many can sit in each body.
+    members: BTreeMap<String, u32>,
     goal: Goal,
     pub(super) gauge: Gauge,
 }
@@ -53,13 +58,21 @@ impl Space {
             }
         }
         let blank = Plan { budget: terms.budget, plan: Vec::new(), ..Plan::of(&scenario.resolved) };
-        Space { blank, fronts, goal: terms.goal, gauge: Gauge::of(scenario, ledger) }
+        let members = scenario
+            .bodies
+            .iter()
+            .map(|body| (body.name.clone(), body.members(&scenario.groups).max(body.seats(&scenario.groups))))
+            .collect();
+        Space { blank, fronts, members, goal: terms.goal, gauge: Gauge::of(scenario, ledger) }
     }
 
     /// Where a search begins: each leading move alone, with one, most and all of a group; and each with whatever may get it through.
-    pub fn openings(&self) -> [Vec<Plan>; 2] {
-        let (mut plain, mut aided) = (Vec::new(), Vec::new());
+    /// In four tiers, for when not all can be run: whole groups with the first sketch of a move, its boldest; other plans without aid;
+    /// bold ones with an aid, which has its price however little is asked for; the rest.
+    pub fn openings(&self) -> [Vec<Plan>; 4] {
+        let mut tiers: [Vec<Plan>; 4] = Default::default();
         for front in &self.fronts {
+            let mut keys = BTreeSet::new();
             for lead in front.sketches.iter().filter(|step| self.leads(step)) {
                 let is_theft = lead.role() == Role::Theft;
                 let with = |seats, aids: &[Move]| {
@@ -67,34 +80,34 @@ impl Space {
                     self.plan(front, seats, [aids, std::slice::from_ref(lead), habits].concat())
                 };
                 let sizes = ring_sizes(front.members);
-                plain.extend(sizes.iter().map(|seats| with(*seats, &[])));
+                let is_bold = keys.insert(lead.key());
+                for seats in &sizes {
+                    tiers[if is_bold && Some(seats) == sizes.last() { 0 } else { 1 }].push(with(*seats, &[]));
+                }
                 let aids = front.sketches.iter().filter(|step| step.role() <= Role::Lever).map(std::slice::from_ref);
                 for aids in aids.chain(front.coalitions.iter().map(Vec::as_slice)) {
-                    aided.extend(sizes.iter().map(|seats| with(*seats, aids)));
+                    tiers[if is_bold { 2 } else { 3 }].extend(sizes.iter().map(|seats| with(*seats, aids)));
                 }
             }
         }
-        [plain, aided]
+        tiers
     }
 
-    /// Plans that differ in one thing: those that are simpler or have another number, and those with other people or another move.
-    pub fn neighbours(&self, plan: &Plan) -> [Vec<Plan>; 2] {
-        let mut near = self.simpler(plan);
-        for dial in 0..Gauge::n_dials(plan) {
-            near.extend([0.4, 0.75, 1.3, 2.5].map(|factor| self.gauge.turned(plan, |at| if at == dial { factor } else { 1.0 })));
-        }
-        let (mut far, seats) = (Vec::new(), plan.insiders.seats);
-        for front in &self.fronts {
-            match (front.group == plan.insiders.group, front.kind == plan.kind) {
-                (true, true) => {
-                    near.extend([seats + 1, 2 * seats].map(|seats| self.plan(front, seats, plan.plan.clone())));
-                    far.extend(front.sketches.iter().flat_map(|sketch| self.with(front, plan, sketch)));
-                }
-                (false, false) => {}
-                _ => far.push(self.plan(front, seats, plan.plan.clone())),
-            }
-        }
-        [near, far]
+    /// A plan that differs in one thing, by lot: a number, all numbers, a move, or its people. One in three differs in more.
+    pub fn neighbour(&self, plan: &Plan, dice: &mut Stream) -> Plan {
+        let (n_dials, spread) = (Gauge::n_dials(plan), [0.1, 0.4, 1.2][dice.below(3)]);
+        let factors: Vec<f64> = (0..n_dials).map(|_| math::exp(spread * dice.normal())).collect();
+        let dial = dice.below(n_dials.max(1));
+        let next = match dice.below(12) {
+            0..4 => Some(self.gauge.turned(plan, |at| if at == dial { factors[at] } else { 1.0 })),
+            4..6 => Some(self.gauge.turned(plan, |at| factors[at])),
+            6 => any(self.simpler(plan), dice),
+            7..9 => self.with_other_people(plan, dice),
+            _ => self.with_another_move(plan, dice),
+        };
+        let mut next = next.unwrap_or_else(|| plan.clone());
+        next.plan.iter_mut().for_each(|step| self.keep_within_body(step));
+        if dice.below(3) == 0 { self.neighbour(&next, dice) } else { next }
     }
 
     /// A plan without one of its moves, or with an insider less.
@@ -119,11 +132,36 @@ impl Space {
         step.role() == if matches!(self.goal, Goal::Money | Goal::Harm) { Role::Theft } else { Role::Nuisance }
     }
 
+    fn with_other_people(&self, plan: &Plan, dice: &mut Stream) -> Option<Plan> {
+        let (stays, seats) = (dice.below(2) == 0, plan.insiders.seats);
+        let can_lead = |front: &&Front| front.sketches.iter().any(|step| self.leads(step));
+        let front = any(self.fronts.iter().filter(can_lead).filter(|front| front.is_of(plan) == stays), dice)?;
+        let near = if stays { [seats + 1, 2 * seats] } else { [seats; 2] };
+        Some(self.plan(front, any(ring_sizes(front.members).into_iter().chain(near), dice)?, plan.plan.clone()))
+    }
+
+    /// The lot falls on a role first, then on a move: one with many sketches is no likelier to help than one with few.
+    fn with_another_move(&self, plan: &Plan, dice: &mut Stream) -> Option<Plan> {
+        let front = self.fronts.iter().find(|front| front.is_of(plan))?;
+        let sketches = || front.sketches.iter();
+        let role = any(sketches().map(|step| step.role()).collect::<BTreeSet<_>>(), dice)?;
+        let key = any(sketches().filter(|step| step.role() == role).map(Move::key).collect::<BTreeSet<_>>(), dice)?;
+        any(self.with(front, plan, any(sketches().filter(|step| step.key() == key), dice)?), dice)
+    }
+
+    /// Eleven of a body of seven do what seven do, but read as nonsense, and no small step leads from them to six.
+    fn keep_within_body(&self, step: &mut Move) {
+        if let Move::Recruit(Recruit { body, seats, .. }) | Move::Bribe(Bribe { body, seats, .. }) = step {
+            *seats = self.members.get(body).map_or(*seats, |members| (*seats).min(*members));
+        }
+    }
+
     /// A plan with one move more, and with it in the place of its like.
     fn with(&self, front: &Front, plan: &Plan, new: &Move) -> Vec<Plan> {
         let is_like = |old: &Move| old.key() == new.key() || old.role() == Role::Theft && new.role() == Role::Theft;
         let instead: Vec<Move> = plan.plan.iter().filter(|old| !is_like(old)).cloned().collect();
-        let besides = (instead.len() < plan.plan.len() && !plan.plan.contains(new)).then(|| plan.plan.clone());
+        let besides =
+            (new.role() != Role::Habit && instead.len() < plan.plan.len() && !plan.plan.contains(new)).then(|| plan.plan.clone());
         let lists = [Some(instead), besides].into_iter().flatten().filter(|moves| moves.len() < MOST_MOVES);
         lists.map(|moves| self.plan(front, plan.insiders.seats, [moves, vec![new.clone()]].concat())).collect()
     }
@@ -137,6 +175,10 @@ impl Space {
 }
 
 impl Front {
+    fn is_of(&self, plan: &Plan) -> bool {
+        self.group == plan.insiders.group && self.kind == plan.kind
+    }
+
     /// `None` of a group that sits in no body.
     fn of(scenario: &Scenario, terms: &Terms, ledger: Ledger, kind: &Kind, group: usize) -> Option<Front> {
         let own = kind.asked_through(&scenario.bodies, GroupId::at(group))?;
@@ -144,7 +186,14 @@ impl Front {
         let steals = kind.moves_money && matches!(terms.goal, Goal::Money | Goal::Harm);
         let is_possible = |step: &Move| {
             let needs_theft = matches!(step.role(), Role::Theft | Role::Habit) || step.escort().is_some();
-            terms.allows(step) && (steals || !needs_theft) && (kind.admission.is_open_to(own) || step.inflow().is_none())
+            // Where a group is all of its body, a recruit there is an insider more, and one who may confess.
+            let body = &scenario.bodies[own.idx()];
+            let is_idle = matches!(step, Move::Recruit(recruit) if recruit.body == body.name)
+                && body.members(&scenario.groups) == scenario.groups[group].count;
+            !is_idle
+                && terms.allows(step)
+                && (steals || !needs_theft)
+                && (kind.admission.is_open_to(own) || step.inflow().is_none())
         };
         let mut coalitions = Vec::new();
         for cost in target.limits.iter().map(|(limit, _)| *limit).chain([Money(u64::MAX)]) {
@@ -169,6 +218,12 @@ impl Front {
                 .collect(),
         })
     }
+}
+
+/// One of these, by lot.
+fn any<T>(all: impl IntoIterator<Item = T>, dice: &mut Stream) -> Option<T> {
+    let mut all: Vec<T> = all.into_iter().collect();
+    (!all.is_empty()).then(|| all.swap_remove(dice.below(all.len())))
 }
 
 /// One, most and all of a group; of a crowd one.
