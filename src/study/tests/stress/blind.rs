@@ -1,0 +1,82 @@
+//! On the shipped scenarios the search is no worse than random plans with ten times its runs.
+
+use crate::{asked, best_of, brief, dice, duel, lab, plan};
+use folkmoot_base::dice::Stream;
+use folkmoot_base::math;
+use folkmoot_model::attack::MOVES;
+use folkmoot_model::scenario::{AdversaryFile as Plan, Scenario};
+use folkmoot_study::stress::{Terms, holes, under_attack};
+use std::path::{Path, PathBuf};
+
+#[test]
+fn blind_search_with_ten_times_the_runs_does_no_better() {
+    let runs: Option<u64> = asked("FOLKMOOT_BLIND").map(|runs| runs.parse().expect("`FOLKMOOT_BLIND` is a number of runs"));
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../scenarios");
+    let mut paths: Vec<PathBuf> = folder.read_dir().unwrap().map(|entry| entry.unwrap().path()).collect();
+    paths.retain(|path| path.to_string_lossy().ends_with(if runs.is_some() { ".toml" } else { "attacker_alone.toml" }));
+    paths.sort();
+    paths.retain(|path| !holds_its_own(&Scenario::load(path).unwrap(), runs.unwrap_or(400)));
+    assert!(paths.is_empty(), "blind search does better on {paths:?}");
+}
+
+fn holds_its_own(scenario: &Scenario, runs: u64) -> bool {
+    let (own_lab, blind_lab) = (&mut lab(scenario), &mut lab(scenario));
+    let answer = holes(own_lab, scenario, &Terms { runs, replicates: 20, ..Terms::usual(scenario) }).expect("every run ends");
+    let found = answer.worst().map(|attack| &attack.adversary);
+    // Seven tenths of the runs go to new plans, the rest to telling the best of them apart; what is refused is not counted.
+    let (n, dice) = (own_lab.n_runs() as usize, &mut dice(scenario.seed));
+    let blank = Plan { budget: None, ..Plan::of(&scenario.resolved) };
+    let plans = std::iter::repeat_with(|| random_plan(scenario, &blank, dice));
+    let plans = plans.filter(|plan| under_attack(scenario, Some(plan)).is_some()).take(7 * n / 2).collect();
+    let best = best_of(blind_lab, scenario, plans, [(2, n / 4), (8, n / 50), (50, 1)]);
+    let [own, rival, lead] = duel(scenario, found, &best, 200);
+    println!("{}: search {:.3} in {n} runs, blind {:.3} in {}", scenario.name, own.mean, rival.mean, blind_lab.n_runs());
+    println!("    {}\n    {}", found.map(brief).unwrap_or_default(), brief(&best));
+    // The search gives up some thousandths of the money for a shorter plan.
+    lead.high >= -0.005
+}
+
+/// Any insiders at any kind of decision, with a theft and up to three other moves.
+fn random_plan(scenario: &Scenario, blank: &Plan, dice: &mut Stream) -> Plan {
+    let (group, kind) = (any(&scenario.groups, dice), any(&scenario.kinds, dice));
+    let mut keys: Vec<&str> = (0..dice.below(4)).map(|_| *any(MOVES, dice)).collect();
+    keys.push(*any(&["self_deal", "below_limit", "split"], dice));
+    let mut moves = String::new();
+    for key in keys {
+        let (body, stage) = (&any(&scenario.bodies, dice).name, &any(&kind.route, dice).name);
+        moves += &format!("{{ {key} = {{ {} }} }},", random_table(key, body, stage, dice));
+    }
+    let Plan { insiders, kind, plan, .. } = plan(&group.name, 1 + dice.below(group.count.min(8) as usize), &kind.name, &moves);
+    Plan { insiders, kind, plan, ..blank.clone() }
+}
+
+fn random_table(key: &str, body: &str, stage: &str, dice: &mut Stream) -> String {
+    let [days, count, sum] = [120.0, 11.0, 1_000.0].map(|most| math::exp(math::ln(most) * dice.uniform()) as u64);
+    let (share, kept, either) = (1 + dice.below(100), (10 + dice.below(120)).min(100), dice.below(2) == 0);
+    let theft = format!("diverted = '{kept}%', every = '{days} days'");
+    let members = format!("body = '{body}', seats = {count}, pick = '{}'", any(&["cheapest", "richest", "first"], dice));
+    match key {
+        "self_deal" if either => format!("share_of_pool = '{share}%', {theft}"),
+        "self_deal" => format!("sum = {sum}_000, {theft}"),
+        "below_limit" => format!("avoids = '{stage}', requests = {count}, {theft}"),
+        "split" => format!("asks = '{share}%', parts = {count}, {theft}"),
+        "flood" => format!("arrivals = '{count} per 3 days', size = {sum}00, lasts = '{days} days'"),
+        "obstruct" | "take_turns" => String::new(),
+        "ambush" => format!("away = {}", dice.below(3)),
+        "recruit" => members,
+        "bribe" => format!("{members}, each = {sum}00, on_success = {either}"),
+        "buy_weight" if either => format!("tokens = {sum}_000"),
+        "buy_weight" => format!("tokens = {sum}_000, sells_after = '{days} days'"),
+        "borrow_weight" => format!("tokens = {sum}_000, lasts = '{days} days'"),
+        "lie_low" => format!("after = '{}', lasts = '{days} days'", if either { "rejection" } else { "discovery" }),
+        "back_off" => format!("to = '{share}%'"),
+        "pace" => format!("open = {count}"),
+        "quit" if either => format!("below = {sum}00"),
+        "quit" => format!("requests = {days}"),
+        _ => panic!("blind search must be told how `{key}` is written"),
+    }
+}
+
+fn any<'a, T>(all: &'a [T], dice: &mut Stream) -> &'a T {
+    &all[dice.below(all.len())]
+}

@@ -1,0 +1,44 @@
+//! Planted holes are found, and what is said of them is true.
+
+use crate::families::{Planted, planted};
+use crate::{asked, best_of, brief, duel, lab, mean};
+use folkmoot_study::stress::{Terms, holes};
+use std::ops::Range;
+
+/// The search was shaped on the seeds below this, and may miss none of them; of the others one in thirty.
+const FIXED: u64 = 30;
+
+/// Runs of a search: a fifth of what it usually has.
+const RUNS: u64 = 8_000;
+
+#[test]
+fn planted_holes_are_found_and_not_overstated() {
+    let (mut missed, mut boasts) = (Vec::new(), Vec::new());
+    for seed in seeds() {
+        let Planted { scenario, grid, is_meant } = planted(seed);
+        print!("seed {seed}, {}, {} plans: ", scenario.name, grid.len());
+        let lab = &mut lab(&scenario);
+        let best = best_of(lab, &scenario, grid, [(8, 40), (40, 6), (300, 1)]);
+        let answer = holes(lab, &scenario, &Terms { runs: RUNS, ..Terms::usual(&scenario) }).unwrap();
+        let found = answer.worst().map(|attack| &attack.adversary);
+        let [own, rival, lead] = duel(&scenario, found, &best, 1_000);
+        println!("search {:.3}, enumeration {:.3}", own.mean, rival.mean);
+        println!("    {}\n    {}", found.map(brief).unwrap_or_default(), brief(&best));
+        assert!(rival.low > 0.05 && is_meant(&best), "the hole is not where it was planted");
+        missed.extend((lead.mean < -0.02 && lead.high < 0.0).then_some(seed));
+        boasts.extend(answer.worst().map(|attack| attack.gain.mean - own.mean));
+    }
+    let boast = mean(&boasts);
+    println!("missed {missed:?}; said less true return {:.4} ({:.4} to {:.4})", boast.mean, boast.low, boast.high);
+    assert!(missed.iter().all(|seed| *seed >= FIXED) && missed.len() as u64 <= seeds().end.saturating_sub(FIXED).div_ceil(30));
+    // Where all runs are alike, the two means differ by rounding.
+    assert!(boasts.len() < 2 || boast.low < 1e-9 && boast.high > -1e-9);
+}
+
+fn seeds() -> Range<u64> {
+    let Some(asked) = asked("FOLKMOOT_PLANTED") else { return 4..7 };
+    let number =
+        |text: &str| text.parse().expect("`FOLKMOOT_PLANTED` is a number of seeds, or the first and the one after the last");
+    let (first, end) = asked.split_once("..").unwrap_or(("0", &asked));
+    number(first)..number(end)
+}
