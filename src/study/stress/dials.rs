@@ -33,6 +33,12 @@ impl Gauge {
         plan.plan.clone().iter_mut().map(|step| step.dials().len()).sum()
     }
 
+    /// Moves that do not begin at the start.
+    pub fn n_delays(plan: &Plan) -> usize {
+        let is_late = |dial: &Dial| matches!(dial, Dial::Moment(moment) if moment.0 > 0);
+        plan.plan.clone().iter_mut().flat_map(|step| step.dials()).filter(is_late).count()
+    }
+
     /// The plan with each of its numbers multiplied by the factor of its place.
     pub fn turned(&self, plan: &Plan, factor: impl Fn(usize) -> f64) -> Plan {
         let mut turned = plan.clone();

@@ -4,6 +4,7 @@
 //! Successive halving (Karnin, Koren and Somekh 2013), by thirds. That the best of each idea is kept is from MAP-Elites (Mouret and
 //! Clune 2015): without it a search refines variants of the second-best hole and loses the best.
 
+use super::dials::Gauge;
 use super::episode::Episode;
 use super::lab::{Halt, Lab};
 use super::space::Space;
@@ -17,7 +18,7 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The first replicate of a search. Verdicts have those from 0, as `run` does, and no run of a scenario comes this far.
 pub const FIRST_REPLICATE: u64 = 1 << 32;
 
-/// What a move must bring to stay in a plan, share of the money.
+/// What a move, or a wait before one, must bring to stay in a plan, share of the money.
 const PARSIMONY: f64 = 0.003;
 
 /// What a search makes as large as it can.
@@ -132,7 +133,7 @@ impl<'s, 'a> Search<'s, 'a> {
                 0.2 * math::ln(successes(self.terms.goal.threshold(self.rules)).max(1e-30) / price)
             }
         };
-        worth - PARSIMONY * contender.plan.plan.len() as f64
+        worth - PARSIMONY * (contender.plan.plan.len() + Gauge::n_delays(&contender.plan)) as f64
     }
 
     /// Each of these plans once, within the terms, before any run.
