@@ -6,6 +6,9 @@ pub mod writing {}
 #[doc = include_str!("comparing.md")]
 pub mod comparing {}
 
+#[doc = include_str!("stressing.md")]
+pub mod stressing {}
+
 #[doc = include_str!("sweeping.md")]
 pub mod sweeping {}
 

@@ -88,6 +88,8 @@ fn scenario(number: u64) -> String {
     let mut text = opening(c);
     let cast = cast(c, &mut text);
     streams(c, &mut text, &cast);
+    let limits = ["open_at_most = 1", "again_after = \"9 days\"", "holding = 5", "bars_thieves = true"];
+    text += &c.maybe(0.4, |c| format!("[decisions.operational]\n{}", c.pick(&limits)));
     route(c, &mut text, "operational", &cast, !cast.cells.is_empty());
     if text.contains("kind = \"other\"") {
         route(c, &mut text, "other", &cast, false);
@@ -339,8 +341,8 @@ fn as_shipped(key: &str) -> toml::Table {
     SHIPPED.iter().find_map(|scenario| find(scenario, key)).unwrap_or_else(|| panic!("no shipped scenario shows `{key}`"))
 }
 
-/// The keys of a shipped rule, decided by this body.
-fn other_rule(key: &str, body: &str) -> String {
+/// The keys of a shipped rule or move, with this body in the place of its own.
+fn shipped_keys(key: &str, body: &str) -> String {
     let entry = |(key, value): (String, toml::Value)| format!("{key} = {}", if key == "body" { body.into() } else { value });
     as_shipped(key).into_iter().map(entry).collect::<Vec<String>>().join(", ")
 }
@@ -418,7 +420,7 @@ fn mechanism(c: &mut Choices, text: &mut String, decider: &Decider, cast: &Cast)
             let retains = if c.chance(0.3) { retains } else { String::new() };
             format!("delay = \"{} days\", held_by_protest = {held}{retains}", c.between(0, 20))
         }
-        _ => other_rule(word, body),
+        _ => shipped_keys(word, body),
     };
     writeln!(text, "{word} = {{ {inside} }}").expect("strings do not fail");
     word == "timelock"
@@ -559,6 +561,13 @@ fn exit(c: &mut Choices, text: &mut String) {
     }
 }
 
+/// The name of a stage of operational decisions that applies above some cost.
+fn stage_with_a_limit(text: &str) -> Option<toml::Value> {
+    let scenario: toml::Table = text.parse().ok()?;
+    let mut route = scenario.get("decisions")?.get("operational")?.get("route")?.as_array()?.iter();
+    route.find_map(|stage| stage.get("when")?.get("cost_above").and(stage.get("name")).cloned())
+}
+
 fn adversary(c: &mut Choices, text: &mut String, cast: &Cast) {
     if c.chance(0.5) {
         return;
@@ -567,8 +576,8 @@ fn adversary(c: &mut Choices, text: &mut String, cast: &Cast) {
     let (group, count) = among[c.between(0, among.len() as u32 - 1) as usize];
     let seats = c.between(1, *count);
     let mut plan = Vec::new();
-    for _ in 0..c.between(1, 3) {
-        plan.push(match c.pick(MOVES) {
+    for at in 0..c.between(1, 6) {
+        plan.push(match c.pick(if at == 0 { &["self_deal", "split", "flood"] } else { MOVES }) {
             "self_deal" => format!(
                 "{{ self_deal = {{ share_of_pool = {}, diverted = {}, every = \"{} days\", from = \"{} days\" }} }}",
                 c.pick(&["0.01", "\"5%\"", "1"]),
@@ -589,12 +598,18 @@ fn adversary(c: &mut Choices, text: &mut String, cast: &Cast) {
                 c.pick(&["0", "1", "99.99"]),
                 c.between(0, 50)
             ),
-            key => format!("{{ {key} = {} }}", toml::Value::Table(as_shipped(key))),
+            "below_limit" => match stage_with_a_limit(text) {
+                Some(stage) => format!("{{ below_limit = {{ avoids = {stage}, requests = 2, every = \"3 days\" }} }}"),
+                None => "{ self_deal = { sum = 900, every = \"3 days\" } }".to_owned(),
+            },
+            key => format!("{{ {key} = {{ {} }} }}", shipped_keys(key, "b0")),
         });
     }
     writeln!(text, "[adversary]\ninsiders = {{ group = \"{group}\", seats = {seats} }}\nplan = [{}]", plan.join(", "))
         .expect("strings do not fail");
     *text += &c.maybe(0.5, |c| format!("discovery = \"{} days\"", c.between(1, 90)));
+    *text += &c.maybe(0.3, |c| format!("budget = {}", c.pick(&["0", "500", "50_000"])));
+    *text += &c.maybe(0.3, |c| format!("[prices]\nconfession = 0.5\nlendable = 1\nfor_sale = {}", c.pick(&["0", "0.3", "1"])));
     writeln!(text, "[captured]\nby_harm = {}", c.chance(0.5)).expect("strings do not fail");
     *text += &c.maybe(0.5, |c| format!("by_control = \"{} days\"", c.between(1, 60)));
     *text += &c.maybe(0.5, |c| format!("drained_above = {}", c.pick(&["0", "0.1", "1"])));
