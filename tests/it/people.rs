@@ -206,7 +206,9 @@ fn a_right_to_protest_defends_against_what_is_pending() {
     let short = captured(&[]);
     let long = captured(&[("decisions.operational.route.1.timelock.delay", "\"30 days\"")]);
     assert!(short < 0.95 && long < short, "{short} {long}");
-    assert!(captured(&[("vigilance.reaction", "0")]) > 0.99, "nobody is moved by what is pending");
+    // Of requests that are made: a protest over something else may have closed the door on that day.
+    let paid = mean(&load(PENDING, &[("vigilance.reaction", "0")]), "harm_passed_share_adversary", 60);
+    assert!(paid > 0.99, "nobody is moved by what is pending");
 }
 
 /// One funder pays nine tenths of the money, every quarter; what has been paid is not refunded.

@@ -17,11 +17,9 @@ pub struct Society {
     pub pivotal: Pivots,
     /// First day of each means of capture.
     captured: [Option<Tick>; 3],
-    /// What the adversary spent on itself.
-    pub adversary_spent: Money,
     /// All that the attack has cost so far.
     pub attack_cost: Money,
-    /// What it had spent when it first had what it wanted.
+    /// What it had cost when the adversary first had what it wanted.
     pub cost_of_capture: Option<Money>,
     /// Days on which somebody left.
     pub exits: Vec<Tick>,
@@ -62,10 +60,9 @@ impl Society {
                 self.pivotal.decide(proposal, counts);
             }
             Event::Left(..) => self.exits.push(now),
-            Event::Bought(price) => self.adversary_spent += price,
             Event::Captured(means) => {
                 self.captured[means as usize].get_or_insert(now);
-                self.cost_of_capture.get_or_insert(self.adversary_spent);
+                self.cost_of_capture.get_or_insert(world.ledger().spent);
             }
             _ => {}
         }

@@ -157,7 +157,8 @@ impl World<'_> {
     /// The insider who asks: of those in the body that it asks through who may do so today, the first, or the least suspected.
     fn front(&self, adversary: &Adversary, takes_turns: bool) -> Option<PartyId> {
         let source = &self.scenario.sources[adversary.source.idx()];
-        if !self.scenario.kinds[source.kind.idx()].admission.is_open_to(source.body) || self.means() < self.price_of_request() {
+        let is_open = self.takes_proposals() && self.scenario.kinds[source.kind.idx()].admission.is_open_to(source.body);
+        if !is_open || self.means() < self.price_of_request() {
             return None;
         }
         let is_insider = |party: &PartyId| self.parties.bought[party.idx()] && self.parties.active[party.idx()];
