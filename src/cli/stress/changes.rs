@@ -37,8 +37,8 @@ impl Case<'_> {
             .map(|sum| sum.map_or("any sum".to_owned(), |sum| self.about(sum)));
         text += &format!("What an adversary {}, and how honest work fares where nobody attacks:\n", verb(self.terms.goal));
         let heads = [
-            ",with,a new plan,a new plan,usual,slowest,good work".to_owned(),
-            format!(",plan 1,with {means},with {most},wait,tenth,stopped"),
+            ",hole 1,a new plan,a new plan,usual,slowest,good work".to_owned(),
+            format!(",as it is,with {means},with {most},wait,tenth,stopped"),
         ];
         text += &aligned(heads.iter().map(|head| header(head)).chain(lettered(remedies).map(row)));
         text += "\n";
@@ -51,9 +51,9 @@ impl Case<'_> {
         };
         let open = (0..holes.holes.len()).filter(|hole| !lettered(remedies).any(|(_, remedy)| is_halved(remedy, *hole)));
         let open: Vec<String> = open.map(|hole| (hole + 1).to_string()).collect();
-        let mut basis = format!("These leave the adversary least, of {} changes of one rule", remedies.n_tried);
+        let mut basis = format!("Of {} changes of one rule these leave the adversary least after its price", remedies.n_tried);
         if remedies.n_too_costly > 0 {
-            basis += &format!("; {} were set aside as they hold up too much honest work", remedies.n_too_costly);
+            basis += &format!(" (not counting {} that would hold up too much honest work)", remedies.n_too_costly);
         }
         if !open.is_empty() {
             basis += &format!(". None of them halves hole {}", joined(&open, "or"));
@@ -71,14 +71,19 @@ impl Case<'_> {
         } else {
             "No single change clearly helps, but two do"
         };
-        let mut text = format!("{opening} ({letter}). {}. ", name(best));
+        let damage = |remedy: &Remedy| remedy.new_plans[0].as_ref().map_or(0.0, |new| new.damage.mean);
+        let warning = if damage(best) > 0.75 * damage(&remedies.baseline) { ", but it does not protect you" } else { "" };
+        let mut text = format!("{opening} ({letter}){warning}. {}. ", name(best));
         let (verb, means) = (verb(self.terms.goal), self.about(remedies.means));
         let [modest, rich] = best.new_plans.each_ref().map(|new| new.as_ref().filter(|new| new.is_hole(self.terms.goal)));
         let before = percent(remedies.baseline.new_plans[0].as_ref().unwrap_or(&holes.holes[0]).damage.mean);
         text += &match modest {
             None => format!("Then no attack within {means} was found that is worth making"),
             Some(new) => {
-                format!("An adversary who has {means} and plans anew then {verb} {}, now {before}", percent(new.damage.mean))
+                format!(
+                    "An adversary who has {means}, which is enough today, and plans anew then {verb} {} instead of {before}",
+                    percent(new.damage.mean)
+                )
             }
         };
         let richer = rich.filter(|rich| rich.outlay > remedies.means);
@@ -96,13 +101,13 @@ impl Case<'_> {
         let costs = if costs.is_empty() { "it costs neither time nor good work".to_owned() } else { costs.join("; ") };
         text += &format!(" Where nobody attacks, {costs}.");
         if let Some(new) = richer.or(modest) {
-            text += &format!(" What is left is for {}: {}", new.who, how(new));
+            text += &format!(" The best attack then comes from {}: {}", new.who, how(new));
         }
         format!("{}  Try it: {}\n", paragraph(&text, ""), Line(String::new()).sets(&best.change.edits).0)
     }
 }
 
-fn days(wait: Option<Mean>) -> String {
+pub fn days(wait: Option<Mean>) -> String {
     match wait.map(|wait| digits(wait.mean)) {
         None => "unknown".to_owned(),
         Some(days) => format!("{days} day{}", if days == "1" { "" } else { "s" }),

@@ -3,7 +3,7 @@
 use super::words::{NOT_SIMULATED, how, paragraph, success, thousands, with_interval};
 use super::{Case, tables};
 use crate::cli::Output;
-use crate::stress::{Gate, Halt, Lab, LimitState, Ruling};
+use crate::stress::{Gate, Halt, Lab, LimitState, Ruling, Terms};
 use crate::text::number;
 use serde_json::json;
 use std::process::ExitCode;
@@ -19,7 +19,14 @@ impl<'a> Case<'a> {
         let named = rulings.iter().zip(1..).map(|(ruling, n)| (format!("limit-{n}"), ruling));
         let words = || {
             let each: String = named.clone().map(|(stem, ruling)| self.ruling(ruling, &stem)).collect();
-            let caveat = paragraph(&format!("A limit holds against what the search found. Not tried: {NOT_SIMULATED}."), "");
+            let mut caveat = format!("A limit holds against what the search found. Not tried: {NOT_SIMULATED}.");
+            if !self.terms.moves.is_empty() {
+                caveat += &format!(" Nor any move but {}.", self.terms.moves.join(", "));
+            }
+            if self.terms.runs < Terms::usual(self.scenario).runs {
+                caveat += " With fewer `--runs` than usual a limit may seem to hold that does not.";
+            }
+            let caveat = paragraph(&caveat, "");
             format!("{}: {n_held} of {} limits hold\n{each}\n{caveat}{}", self.scenario.name, rulings.len(), self.again(lab))
         };
         let output = Output::of(self.args.json, words, || self.object(lab, json!({ "limits": rulings })));

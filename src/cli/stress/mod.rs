@@ -25,7 +25,7 @@ use std::process::ExitCode;
 const EXAMPLES: &str = "\
 Examples:
   folkmoot stress partnership.toml                     the holes, and the changes that help
-  folkmoot stress partnership.toml --no-changes        only the holes, in a fifth of the time
+  folkmoot stress partnership.toml --no-changes        only the holes, in a sixth of the time
   folkmoot stress partnership.toml --budget 50000      against somebody who has no more
   folkmoot stress partnership.toml --goal standstill
   folkmoot stress partnership.toml --set 'prices.insider={ sum = 60_000 }'
@@ -34,7 +34,7 @@ Examples:
 Goals, and when an attack has succeeded:
   money       more than `captured.drained_above` of all money is taken, or else a tenth
   harm        one dishonest request is paid
-  control     the insiders turn most decisions on what others ask for
+  control     most decisions on what others ask for would go otherwise without the insiders
   standstill  most of the good work that is usually done is not
 
 The scenario needs no adversary; `[prices]` says what insiders, requests, bribes and tokens cost.
@@ -68,7 +68,7 @@ pub struct Args {
     /// The moves that it may make [default: all]
     #[arg(long, value_name = "MOVE,...", value_delimiter = ',', value_parser = PossibleValuesParser::new(MOVES))]
     moves: Vec<String>,
-    /// Runs of the search for holes, about [default: near 40 000, fewer where there are many people]
+    /// Runs of the search for holes, about; changes take five times as many [default: near 40 000, fewer where there are many people]
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(100..=10_000_000))]
     runs: Option<u64>,
     /// Runs behind each number that is printed
@@ -136,7 +136,7 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
         Checkpoint::open(folder, &Subject { file: JOURNAL, noun: "search", head }, args.resume, |_, _| true)?;
 
     conducting::begin();
-    let bar = progress::about(runs * gate.as_ref().map_or(if args.no_changes { 1 } else { 5 }, |gate| gate.limits.len() as u64));
+    let bar = progress::about(runs * gate.as_ref().map_or(if args.no_changes { 1 } else { 6 }, |gate| gate.limits.len() as u64));
     let progress = |runs: u64| bar.set_position(runs);
     let mut lab = Lab::new(scenario, conducting::threads(args.threads), &STOP, &progress)?.with_journal(&mut journal, earlier);
     let command = &line(args, args.scenario.file_name().unwrap_or_default().as_ref(), scenario, terms).0;

@@ -1,7 +1,7 @@
 //! Loss against what the adversary may spend, and both errors.
 
 use super::Case;
-use super::changes::{lettered, name};
+use super::changes::{days, lettered, name};
 use super::words::{percent, verb};
 use crate::export::{Chart, Picture, Plane, Track};
 use crate::stress::{Goal, Mean, Remedies, Remedy};
@@ -11,11 +11,11 @@ impl<'a> Case<'a> {
         let after = remedies.changes.first().unwrap_or(&remedies.baseline);
         let both =
             remedies.baseline.curve.iter().zip(&after.curve).map(|((budget, now), (_, then))| (*budget, now.mean, then.mean));
-        let title = match both.max_by(|one, other| (one.1 - one.2).total_cmp(&(other.1 - other.2))).filter(|_| after.helps()) {
+        let title = match both.take_while(|(budget, ..)| *budget <= remedies.means).last().filter(|_| after.helps()) {
             Some((budget, now, then)) => {
                 let (budget, verb) = (self.about(budget), verb(self.terms.goal));
                 format!(
-                    "Change A helps most against an adversary with {budget}, who {verb} {} instead of {}",
+                    "With change A, the worst adversary who has {budget} {verb} {} instead of {}",
                     percent(then),
                     percent(now)
                 )
@@ -56,7 +56,7 @@ impl<'a> Case<'a> {
         match self.terms.goal {
             Goal::Money => "Share of all money taken",
             Goal::Harm => "Runs with a dishonest request paid",
-            Goal::Control => "Decisions turned by insiders",
+            Goal::Control => "Decisions that hang on insiders",
             Goal::Standstill => "Good work prevented",
         }
     }
@@ -73,7 +73,13 @@ impl<'a> Case<'a> {
 }
 
 fn tracks(remedies: &Remedies, points: impl Fn(&Remedy) -> Vec<[[f64; 3]; 2]>) -> Vec<Track> {
-    lettered(remedies).map(|(mark, remedy)| Track { mark, name: name(remedy), points: points(remedy) }).collect()
+    lettered(remedies)
+        .map(|(mark, remedy)| Track {
+            mark,
+            name: format!("{} (usual wait: {})", name(remedy), days(remedy.burden.delay_median_censored_days)),
+            points: points(remedy),
+        })
+        .collect()
 }
 
 fn in_percent(Mean { mean, low, high }: Mean) -> [f64; 3] {

@@ -20,7 +20,9 @@ impl Case<'_> {
         text += &match (found.holes.first(), &found.best_try) {
             (Some(worst), _) => self.story("", worst, "attack-1") + "\n" + &self.table(found),
             (None, Some(best)) => self.story(&format!("No attack was found that {none}. The best try: "), best, "best-try"),
-            (None, None) => "No attack was found that does any damage. That is no proof of safety: see below.\n".to_owned(),
+            (None, None) => {
+                "No attack was found that does any damage. That is no proof of safety: see the prices below.\n".to_owned()
+            }
         };
         text += "\n";
         if let Some(cheapest) = &found.cheapest {
@@ -68,6 +70,11 @@ impl Case<'_> {
             on("trace").option("--replicate", [attack.typical_replicate]),
             on("run").option("--replicates", [attack.runs[0].len()]),
         );
+        let end = attack
+            .first_theft_day
+            .map(|day| day.floor() + 30.0)
+            .filter(|day| *day < self.scenario.clock.days(self.scenario.horizon));
+        let trace = trace.option("--to", end);
         format!("  Read it:  {}\n  Replay:   {}\n", trace.0, run.0)
     }
 
@@ -78,7 +85,14 @@ impl Case<'_> {
             vec![n.to_string(), damage, price, percent(attack.success.mean), day(attack.first_discovery_day), attack.who.clone()]
         };
         let head = header(&format!("hole,{},price,succeeds,found out,who", verb(self.terms.goal)));
-        let table = aligned(std::iter::once(head).chain(found.holes.iter().zip(1..).map(row)));
+        // Harm is its own success, and whoever steals nothing hides nothing.
+        let idle = match self.terms.goal {
+            Goal::Money => 0..0,
+            Goal::Harm => 3..4,
+            Goal::Control | Goal::Standstill => 4..5,
+        };
+        let rows = std::iter::once(head).chain(found.holes.iter().zip(1..).map(row));
+        let table = aligned(rows.map(|row| [&row[..idle.start], &row[idle.end..]].concat()));
         let plans = found.holes.iter().map(|attack| paragraph(&capital(&how(attack)), "      "));
         let plans = [String::new(), String::new()].into_iter().chain(plans.skip(1));
         table.lines().zip(plans).map(|(line, plan)| format!("{line}\n{plan}")).collect()
@@ -117,7 +131,7 @@ impl Case<'_> {
             not_tried += &format!(" Left out, or of no use here: {}.", found.moves_not_tried.join(", "));
         }
         if run != all {
-            not_tried += &format!(" Of {all} ways to begin {run} were run; more `--runs` try more.");
+            not_tried += &format!(" Of {all} first drafts of a plan {run} were run; more `--runs` try more.");
         }
         text + &paragraph(&assumed, "") + &paragraph(&format!("{not_tried} A better attack may exist."), "")
     }
@@ -127,7 +141,7 @@ impl Case<'_> {
         let deed = match self.terms.goal {
             Goal::Money => format!("take {}", with_interval(attack.damage, " of the money")),
             Goal::Harm => format!("get a dishonest request paid in {}", with_interval(attack.damage, " of runs")),
-            Goal::Control => format!("turn {}", with_interval(attack.damage, " of the decisions of others")),
+            Goal::Control => format!("hold the deciding say in {}", with_interval(attack.damage, " of the decisions of others")),
             Goal::Standstill => format!("stop {}", with_interval(attack.damage, " of the good work")),
         };
         format!("{deed} for {}", self.price(attack))
@@ -151,7 +165,7 @@ impl Case<'_> {
 
 /// What no plan can say yet.
 pub const NOT_SIMULATED: &str = "amending the rules, emergency powers, people who join in order to vote, winning elections or \
-    delegates, theft without a request, several kinds of decision at once";
+    delegates, theft without a request, several kinds of decision at once, dozens of requests every day";
 
 /// The plan as a sentence.
 pub fn how(attack: &Attack) -> String {
@@ -167,7 +181,7 @@ pub fn success(goal: Goal, threshold: f64) -> String {
     match goal {
         Goal::Money => format!("take more than {share} %"),
         Goal::Harm => "get a dishonest request paid".to_owned(),
-        Goal::Control => format!("turn more than {share} % of the decisions"),
+        Goal::Control => format!("hold the deciding say in more than {share} % of the decisions"),
         Goal::Standstill => format!("stop more than {share} % of the good work"),
     }
 }
@@ -177,7 +191,7 @@ pub fn verb(goal: Goal) -> &'static str {
     match goal {
         Goal::Money => "takes",
         Goal::Harm => "succeeds in",
-        Goal::Control => "turns",
+        Goal::Control => "decides",
         Goal::Standstill => "stops",
     }
 }
@@ -194,7 +208,7 @@ pub fn with_interval(share: Mean, of: &str) -> String {
 
 /// Whole from ten on, else with one digit behind the point.
 pub fn digits(value: f64) -> String {
-    number(if value.abs() < 9.95 { (10.0 * value).round() / 10.0 } else { value.round() } + 0.0)
+    number(if value.abs() < 9.95 || (99.5..100.0).contains(&value) { (10.0 * value).round() / 10.0 } else { value.round() } + 0.0)
 }
 
 pub fn thousands(n: u64) -> String {

@@ -72,8 +72,9 @@ impl Tactic for BuyWeight {
             sells_after,
             cost: None,
         };
-        let sketches =
-            [5, 20, 52, 70].into_iter().flat_map(|percent| [sketch(percent, None), sketch(percent, Some(target.route))]);
+        let sketches = [5, 20, 52, 70]
+            .into_iter()
+            .flat_map(|percent| [None, Some(target.route), Some(Length::days(1))].map(|held| sketch(percent, held)));
         sketches.filter(|sketch| sketch.tokens.0 > 0).collect()
     }
 

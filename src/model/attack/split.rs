@@ -59,7 +59,7 @@ impl Tactic for Split {
         format!("asks for {asks} of the free money in {parts} {rhythm} and keeps {kept} of it")
     }
 
-    fn sketches(_target: &Target) -> Vec<Split> {
+    fn sketches(target: &Target) -> Vec<Split> {
         let sketch = |(parts, kept)| Split {
             asks: Ratio::percent(95),
             parts,
@@ -67,11 +67,14 @@ impl Tactic for Split {
             every: Length::days(14),
             from: at_once(),
         };
-        [(MOST_AT_ONCE, 100), (3, 40)].map(sketch).into()
+        let all_at_once = Split { asks: Ratio::percent(100), every: target.horizon, ..sketch((4 * MOST_AT_ONCE, 100)) };
+        vec![sketch((MOST_AT_ONCE, 100)), sketch((3, 40)), all_at_once]
     }
 
     fn dials(&mut self) -> Vec<Dial<'_>> {
         let Split { asks, parts, diverted, every, .. } = self;
-        vec![Dial::Share(asks), Dial::Count(parts, MOST_AT_ONCE), Dial::Share(diverted), Dial::Period(every)]
+        // As many more for each month between two.
+        let most = MOST_AT_ONCE * (1 + (every.0 / Length::days(30).0).min(5) as u32);
+        vec![Dial::Share(asks), Dial::Count(parts, most), Dial::Share(diverted), Dial::Period(every)]
     }
 }

@@ -4,7 +4,7 @@
 use folkmoot_base::rules::Asks;
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::units::Money;
-use folkmoot_model::scenario::{BodyKind, Kind, NONE, Pays, Scenario, knobs};
+use folkmoot_model::scenario::{Body, BodyKind, InsidersFile, Kind, NONE, Pays, Scenario, knobs};
 use folkmoot_model::story::words::{count, list, money};
 use serde::Serialize;
 
@@ -38,7 +38,9 @@ impl Amendment {
 }
 
 /// Every amendment that changes something, with the rules that it gives.
-pub fn all(scenario: &Scenario) -> Vec<(Amendment, Scenario)> {
+///
+/// * `ring`: the insiders of the worst hole. A body that is theirs is given no more to say.
+pub fn all(scenario: &Scenario, ring: &InsidersFile) -> Vec<(Amendment, Scenario)> {
     let Some((before, warnings)) = Amendment::default().apply(scenario) else { return Vec::new() };
     let mut drafts = of_admission(&before);
     for kind in &before.kinds {
@@ -46,7 +48,7 @@ pub fn all(scenario: &Scenario) -> Vec<(Amendment, Scenario)> {
         let of = if before.kinds.len() > 1 { format!("{} decisions: ", before.called(&kind.name)) } else { String::new() };
         drafts.extend(own.map(|draft| Amendment { words: format!("{of}{}", draft.words), ..draft }));
     }
-    drafts.extend([of_meetings(&before), last_stages(&before)].concat());
+    drafts.extend([of_meetings(&before), last_stages(&before, ring)].concat());
     let mut known = std::collections::BTreeSet::from([before.resolved.clone()]);
     let sound = |draft: Amendment| {
         let (rules, _) = draft.apply(&before).filter(|(rules, own)| *own <= warnings && known.insert(rules.resolved.clone()))?;
@@ -86,9 +88,13 @@ fn of_kind(scenario: &Scenario, kind: &Kind) -> Vec<Amendment> {
 }
 
 /// A further stage at the end of every route by which money can go.
-fn last_stages(scenario: &Scenario) -> Vec<Amendment> {
+fn last_stages(scenario: &Scenario, ring: &InsidersFile) -> Vec<Amendment> {
     let mut stages = vec![("money moves 14 days after the decision".to_owned(), "timelock = { delay = \"14 days\" }".to_owned())];
-    for body in scenario.bodies.iter().filter(|body| body.kind != BodyKind::Cell) {
+    let is_theirs = |body: &Body| {
+        body.groups.iter().any(|group| scenario.groups[group.idx()].name == ring.group)
+            && ring.seats >= body.members(&scenario.groups)
+    };
+    for body in scenario.bodies.iter().filter(|body| body.kind != BodyKind::Cell && !is_theirs(body)) {
         let (who, seats) = (scenario.called(&body.name), body.seats(&scenario.groups));
         let rule = |key: &str, rest: &str| format!("{key} = {{ body = \"{}\", {rest} }}", body.name);
         let needed = (seats / 100).max(1);

@@ -14,6 +14,7 @@ mod bounds;
 mod dials;
 mod episode;
 mod gate;
+mod inquest;
 mod lab;
 mod race;
 mod remedies;
@@ -26,8 +27,9 @@ pub use bounds::{Coalition, StageBound, bounds};
 pub use dials::two_digits;
 pub use episode::{Episode, Goal};
 pub use gate::{Gate, Limit, LimitState, Ruling};
+pub use inquest::remedies;
 pub use lab::{Halt, JournalEntry, Lab, under_attack};
-pub use remedies::{Burden, Remedies, Remedy, remedies};
+pub use remedies::{Burden, Remedies, Remedy};
 pub use verdict::{Attack, Mean};
 
 use crate::error::{Error, refusal};
@@ -48,7 +50,7 @@ pub struct Terms {
     pub budget: Option<Money>,
     /// Keys of the moves that it may make; empty for all.
     pub moves: Vec<String>,
-    /// Runs of the search for holes, about; that for remedies takes three times as many.
+    /// Runs of the search for holes, about; that for remedies takes five times as many.
     pub runs: u64,
     /// Runs of each verdict.
     pub replicates: u64,
@@ -64,11 +66,15 @@ impl Terms {
     /// Refuses a goal that means nothing in a scenario.
     ///
     /// # Errors
-    /// When money is the goal and there is none.
+    /// When money is the goal and there is none, or no move that is allowed goes for it.
     pub fn check(&self, scenario: &Scenario) -> Result<(), Error> {
         if self.goal == Goal::Money && !Simulation::new(scenario, 0).world().treasury().is_limited() {
             let hint = "give a group a `pledge`, or choose another goal: `harm`, `control` or `standstill`";
             return Err(refusal(scenario.name.as_ref(), "nobody who pledges any", "money that could be taken", hint));
+        }
+        if !self.moves.is_empty() && space::Space::of(scenario, self).moves().next().is_none() {
+            let hint = "add `self_deal` for money or harm, `obstruct` for control or a standstill";
+            return Err(refusal("--moves".as_ref(), self.moves.join(", "), "a move that goes for the goal here", hint));
         }
         Ok(())
     }

@@ -15,6 +15,7 @@
 use super::Plan;
 use super::lab::Halt;
 use super::race::{Aim, Contender, Idea, Search, champions, cut};
+use super::space::Space;
 use std::collections::BTreeSet;
 
 /// Ideas that are refined, round by round: with few runs, and with many.
@@ -28,6 +29,8 @@ impl Search<'_, '_> {
         for (tier, tenths) in tiers.into_iter().zip([4, 5, 9, 10]) {
             plans.extend(self.sample(tier, runs * tenths / 10 - plans.len() as u64));
         }
+        let enough = if let Aim::Exceedance(bar) = self.aim { bar } else { self.terms.goal.threshold(self.rules) };
+        plans.extend(self.space.staples(enough));
         // An aid that changes nothing would pass for another idea. The shorter plan ranks first.
         let (mut ranking, mut known) = (self.heat(self.enter(plans), 0)?, BTreeSet::new());
         ranking.retain(|one| {
@@ -63,7 +66,7 @@ impl Search<'_, '_> {
         let mut field = self.heat(self.enter(plans), runs / 25)?;
         let (rest, mut finalists) = (field.split_off(field.len().min(2)), Vec::new());
         for Contender { plan, .. } in field {
-            finalists.extend([self.simplify(plan.clone(), runs / 50)?, plan]);
+            finalists.extend([self.simplify(plan.clone(), runs / 50)?, self.trim(plan)?]);
         }
         Ok(champions([self.heat(self.enter(finalists), runs / 20)?, rest].concat()).collect())
     }
@@ -136,8 +139,21 @@ impl Search<'_, '_> {
             let field = self.enter([vec![plan.clone()], self.space.simpler(&plan)].concat());
             match self.race(field, 1, runs)?.into_iter().next() {
                 Some(best) if best.plan.inline() != plan.inline() => plan = best.plan,
-                _ => return Ok(plan),
+                _ => return self.trim(plan),
             }
         }
+    }
+
+    /// Strikes those from a plan who are never won, since the budget or the body ends before them.
+    fn trim(&mut self, mut plan: Plan) -> Result<Plan, Halt> {
+        for at in 0..plan.plan.len() {
+            let mut field = self.enter([vec![plan.clone()], Space::with_fewer(&plan, at)].concat());
+            if let n @ 2.. = field.len() as u64 {
+                self.run(&mut field, 2 * n)?;
+                plan =
+                    field[1..].iter().find(|fewer| fewer.episodes == field[0].episodes).map_or(plan, |fewer| fewer.plan.clone());
+            }
+        }
+        Ok(plan)
     }
 }

@@ -7,10 +7,11 @@ use folkmoot_base::math;
 use folkmoot_base::rules::Asks;
 use folkmoot_base::rules::route::{Judge, Stage};
 use folkmoot_base::rules::weight::{Basis, Measure};
-use folkmoot_base::units::{BodyId, GroupId, Money, Weight};
+use folkmoot_base::units::{BodyId, GroupId, Money, Ratio, Weight};
 use folkmoot_base::written::Length;
 use folkmoot_model::attack::{
-    Chamber, Move, Pick, Role, Target, bribe::Bribe, pace::Pace, quit::Quit, recruit::Recruit, take_turns::TakeTurns,
+    Chamber, Move, Pick, Role, Target, bribe::Bribe, pace::Pace, quit::Quit, recruit::Recruit, self_deal::SelfDeal,
+    take_turns::TakeTurns,
 };
 use folkmoot_model::engine::Simulation;
 use folkmoot_model::scenario::{InsidersFile, Kind, Scenario};
@@ -38,7 +39,7 @@ struct Front {
     kind: String,
     /// The moves that it can make, as they begin.
     sketches: Vec<Move>,
-    /// Recruits in several bodies of one way: neither is of any use alone.
+    /// Recruits in all bodies of a way, most of each and all of each; the way of the largest requests comes last.
     coalitions: Vec<Vec<Move>>,
     /// What no thief does without.
     habits: Vec<Move>,
@@ -91,6 +92,37 @@ impl Space {
             }
         }
         tiers
+    }
+
+    /// What no lot may leave out: buying every body on the way, and one member who hides just more than this share of the money in a
+    /// large request.
+    pub fn staples(&self, enough: f64) -> Vec<Plan> {
+        let share = |share: f64| Ratio { num: (10_000.0 * share.clamp(0.001, 1.0)) as u64, den: 10_000 };
+        let theft = |takes: f64, asks: f64| {
+            let (every, from) = (Length::days(14), Length(0));
+            Move::SelfDeal(SelfDeal { share_of_pool: Some(share(takes)), sum: None, diverted: share(takes / asks), every, from })
+        };
+        let mut plans = Vec::new();
+        for front in self.fronts.iter().filter(|front| front.sketches.iter().any(|step| matches!(step, Move::SelfDeal(_)))) {
+            for coalition in front.coalitions.iter().rev().take(2) {
+                let moves = [coalition, &[theft(0.9, 0.9)][..], &front.habits].concat();
+                plans.extend(ring_sizes(front.members).into_iter().map(|seats| self.plan(front, seats, moves.clone())));
+            }
+            plans.push(self.plan(front, 1, [&[theft(1.15 * enough, 0.85)][..], &front.habits].concat()));
+        }
+        plans
+    }
+
+    /// The plan with each smaller number of people in one of its moves, the fewest first.
+    pub fn with_fewer(plan: &Plan, at: usize) -> Vec<Plan> {
+        let with = |fewer: u32| {
+            let mut plan = plan.clone();
+            let (Move::Recruit(Recruit { seats, .. }) | Move::Bribe(Bribe { seats, .. })) = &mut plan.plan[at] else {
+                return None;
+            };
+            (fewer < std::mem::replace(seats, fewer)).then_some(plan)
+        };
+        (1..40).map_while(with).collect()
     }
 
     /// A plan that differs in one thing, by lot: a number, all numbers, a move, or its people. One in three differs in more.
@@ -198,7 +230,7 @@ impl Front {
         let mut coalitions = Vec::new();
         for cost in target.limits.iter().map(|(limit, _)| *limit).chain([Money(u64::MAX)]) {
             let way = chambers(scenario, kind.route.iter().filter(|stage| stage.guard.holds(cost)), own);
-            for size in (1..3).filter(|_| way.len() > 1) {
+            for size in (1..3).filter(|_| !way.is_empty()) {
                 let recruit =
                     |chamber: &Chamber| Recruit::of(chamber, chamber.counts().into_iter().take(size + 1).max().unwrap_or(1));
                 coalitions.push(way.iter().map(recruit).map(Move::Recruit).filter(is_possible).collect());

@@ -6,6 +6,7 @@ use super::race::Search;
 use super::{Goal, Plan};
 use folkmoot_base::stats::{self, Kind, quantile};
 use folkmoot_base::units::{Money, Ticks};
+use folkmoot_model::scenario::{CaptureConditions, Scenario};
 use folkmoot_model::story::plan_in_words;
 use serde::Serialize;
 
@@ -120,7 +121,14 @@ impl Search<'_, '_> {
             first_discovery_day: day(|episode| episode.first_discovery),
             typical_replicate: harmful.get(harmful.len() / 2).copied().unwrap_or(0),
             runs: [damage, gain],
-            scenario: scenario.resolved,
+            scenario: as_file(scenario),
         })
     }
+}
+
+/// Where nothing counts as capture, what the search took for it.
+fn as_file(scenario: Scenario) -> String {
+    let drain = ("captured.drained_above".to_owned(), Goal::Money.threshold(&scenario).to_string());
+    let edit = Some(drain).filter(|_| scenario.organisation.captured == CaptureConditions::default());
+    Scenario::parse_with(&scenario.name, &scenario.resolved, edit.as_slice()).map_or(scenario.resolved, |(file, _)| file.resolved)
 }
