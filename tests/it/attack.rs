@@ -1,8 +1,9 @@
 //! The adversary's moves, their prices, and the rules on who may ask: each in a world so plain that the answer is known.
 
 use folkmoot::engine::Simulation;
-use folkmoot::event::{Event, Outcome};
+use folkmoot::event::{Ballot, Event, Outcome};
 use folkmoot::scenario::Scenario;
+use folkmoot::units::ProposalId;
 
 /// Three in an office ask, three on a board who see through everything vote for two days. An insider costs 2 000, a request 50.
 pub const PLAIN: &str = r#"
@@ -206,4 +207,20 @@ fn tokens_are_dearer_the_more_are_bought_and_bring_less_when_sold() {
     assert_eq!(spent("[{ buy_weight = { tokens = 12_500 } }, { buy_weight = { tokens = 12_500 } }]"), 150_000);
     assert_eq!(spent("[{ buy_weight = { tokens = 25_000, sells_after = \"1 day\" } }]"), 83_333);
     assert_eq!(spent("[{ buy_weight = { tokens = 99_000 } }]"), 192_000, "no more than is for sale");
+}
+
+#[test]
+fn whoever_confesses_keeps_no_borrowed_token_and_no_longer_supports_what_it_asked_for() {
+    let recruit = ("adversary.plan.0", "{ recruit = { body = \"community\", seats = 1 } }");
+    let scenario = edited(BORROWED, &[recruit, ("prices.confession", "1"), ("people.holders.context", "1")]);
+    let mut sim = Simulation::new(&scenario, 0);
+    sim.step();
+    let (world, theft) = (sim.world(), ProposalId(0));
+    let confessor = world.proposals().proposer()[0];
+    assert!(
+        [Event::Confessed(confessor), Event::Voted(confessor, theft, Ballot::No)]
+            .iter()
+            .all(|event| world.events().contains(event))
+    );
+    assert!((world.parties().tokens()[confessor.idx()].votes() - 1_000.0).abs() < 0.01);
 }

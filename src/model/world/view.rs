@@ -228,7 +228,7 @@ impl<'w> View<'w> {
     #[inline(always)]
     pub fn is_behind(&self, party: PartyId, matter: &Matter) -> bool {
         let is_paid = || self.world.parties.bought[party.idx()] || self.world.is_bribed(party, matter.standing.proposal);
-        matter.proposer == party || matter.adversary && is_paid()
+        if matter.adversary { is_paid() } else { matter.proposer == party }
     }
 
     /// Whether a party is paid to oppose a proposal.

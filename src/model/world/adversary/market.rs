@@ -2,7 +2,7 @@
 
 use crate::event::Event;
 use crate::world::{Parties, World};
-use folkmoot_base::units::{Money, Ratio, Tick, Weight, share_of};
+use folkmoot_base::units::{Money, PartyId, Ratio, Tick, Weight, share_of};
 use folkmoot_base::written::Length;
 
 /// What the insiders hold that was not theirs.
@@ -13,6 +13,12 @@ pub(super) struct Position {
     cost: Money,
     /// Tokens on loan, and the morning on which they go back.
     loan: Option<(Weight, Tick)>,
+}
+
+impl Position {
+    fn tokens(&self) -> u64 {
+        self.bought.0 + self.loan.map_or(0, |(tokens, _)| tokens.0)
+    }
 }
 
 impl World<'_> {
@@ -73,11 +79,20 @@ impl World<'_> {
         }
     }
 
+    /// Whoever has left the ring gives its part of what was bought and borrowed to the first who stays.
+    pub(super) fn reclaim(&mut self, party: PartyId) {
+        let Some(heir) = self.parties.side(true).next() else { return };
+        let part = Weight(self.plot.position.tokens() / (self.parties.side(true).count() as u64 + 1))
+            .min(self.parties.tokens[party.idx()]);
+        self.parties.tokens[party.idx()] -= part;
+        self.parties.tokens[heir] += part;
+        self.seats.lay_out(self.scenario, &self.parties);
+    }
+
     /// Tokens that others would still part with; none where no insider is there to take them.
     fn on_offer(&self) -> Weight {
-        let Position { bought, loan, .. } = self.plot.position;
         let for_sale = self.scenario.organisation.prices.for_sale.floor_of(self.plot.ledger.supply.0);
-        let left = Weight(for_sale.saturating_sub(bought.0 + loan.map_or(0, |(tokens, _)| tokens.0)));
+        let left = Weight(for_sale.saturating_sub(self.plot.position.tokens()));
         self.parties.side(true).next().map_or(Weight(0), |_| left.min(held(&self.parties, false)))
     }
 

@@ -83,6 +83,7 @@ impl World<'_> {
         let Some(at) = self.plot.ring.recruits.iter().position(confesses) else { return };
         let party = self.plot.ring.recruits.remove(at);
         self.parties.bought[party.idx()] = false;
+        self.reclaim(party);
         self.events.push(Event::Confessed(party));
         self.plot.secrets.iter_mut().for_each(|secret| secret.shows = self.now);
         self.spread(party, self.proposals.slot[proposal.idx()]);
