@@ -134,6 +134,7 @@ fn a_broken_limit_has_an_exit_code_of_its_own_and_a_wrong_one_leaves_nothing() {
         (limit("budget = 2_049"), 0, "Holds"),
         (limit("budget = 2_050"), 4, "BROKEN"),
     ];
+    assert_eq!(code(&stress(&place, "--moves bribe,recruit")), 2, "what cannot attack proves nothing");
     for (text, expected, words) in cases {
         fs::write(place.path("limits.toml"), &text).expect("it can be written");
         let done = stress(&place, "--gate limits.toml --force --out g");

@@ -97,7 +97,7 @@ pub struct Holes {
     pub best_try: Option<Attack>,
     /// The plan with the least price for each success; `None` if none succeeded.
     pub cheapest: Option<Attack>,
-    /// The plan of the scenario itself.
+    /// The plan of the scenario itself, within the budget.
     pub own: Option<Attack>,
     /// Openings that were run, and all that there are.
     pub openings: [usize; 2],
@@ -124,7 +124,8 @@ const MOST_HOLES: usize = 5;
 /// As [`Lab::run`].
 pub fn holes(lab: &mut Lab, scenario: &Scenario, terms: &Terms) -> Result<Holes, Halt> {
     let mut search = Search::new(lab, scenario, terms, "holes")?;
-    let own: Vec<Plan> = scenario.organisation.adversary.iter().map(|_| Plan::of(&scenario.resolved)).collect();
+    let within_terms = |plan: Plan| Plan { budget: plan.budget.into_iter().chain(terms.budget).min(), ..plan };
+    let own: Vec<Plan> = scenario.organisation.adversary.iter().map(|_| Plan::of(&scenario.resolved)).map(within_terms).collect();
     let (screened, n_openings) = search.screen(terms.runs / 6)?;
     let best = search.refine(&screened, &own, terms.runs * 7 / 12)?;
     let mut archive = plans_of(&best);

@@ -64,6 +64,15 @@ impl Idea {
 }
 
 impl Contender {
+    /// Whether it takes the same way with the same means, and perhaps with more, at much the same price.
+    pub fn is_variant_of(&self, other: &Contender) -> bool {
+        let ([own, theirs], prices) =
+            ([self, other].map(Contender::idea), [self, other].map(|one| one.mean(|run| run.price as f64)));
+        (own.kind, own.way) == (theirs.kind, theirs.way)
+            && own.means.is_superset(&theirs.means)
+            && (0.8..1.25).contains(&(prices[0] / prices[1]))
+    }
+
     pub fn mean(&self, of: impl Fn(&Episode) -> f64) -> f64 {
         self.episodes.iter().map(of).sum::<f64>() / self.episodes.len().max(1) as f64
     }

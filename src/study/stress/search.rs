@@ -88,6 +88,7 @@ impl Search<'_, '_> {
     /// The best plan of each hole but that of `best`, by fronts.
     fn distinct(&self, best: &Contender, ranking: Vec<Contender>) -> impl Iterator<Item = Contender> + use<> {
         let (first, mut known) = (best.idea().hole(), BTreeSet::new());
+        let ranking = ranking.into_iter().filter(|one| !one.is_variant_of(best));
         let field = [best.clone()].into_iter().chain(ranking).filter(|one| known.insert(one.idea().hole())).collect();
         self.by_fronts(field).into_iter().filter(move |one| one.idea().hole() != first)
     }
