@@ -328,7 +328,7 @@ fn next(c: &mut Choices, ending: &str, stage: u32, n_stages: u32) -> String {
 }
 
 /// A rule or a move as the first shipped scenario that has it writes it: so a new one is drawn without a line here.
-fn as_shipped(key: &str) -> toml::Table {
+pub fn as_shipped(key: &str) -> toml::Table {
     fn find(value: &toml::Value, key: &str) -> Option<toml::Table> {
         match value {
             toml::Value::Array(list) => list.iter().find_map(|entry| entry.get(key)?.as_table().cloned()),

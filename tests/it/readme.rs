@@ -28,10 +28,22 @@ fn the_readme_shows_what_the_program_says() {
 #[test]
 fn the_guide_shows_what_the_program_says() {
     says("src/guide/writing.md", &[("rules", rules())]);
+    says("src/guide/stressing.md", &[("moves", moves())]);
     says("src/guide/comparing.md", &[("compare", shown(COMPARE)), ("power", power())]);
     let [shipped, patterns] = ["scenarios/experiments", "scenarios/experiments/patterns"].map(experiments);
     says("src/guide/sweeping.md", &[("sweep", into_a_folder(SWEEP)), ("experiments", shipped), ("patterns", patterns)]);
     says("src/guide/asking.md", &[("sensitivity", into_a_folder(SENSITIVITY)), ("discover", discover())]);
+}
+
+/// Every move as a shipped scenario writes it, with what the schema says of it.
+fn moves() -> String {
+    let schema = folkmoot::scenario::json_schema();
+    let row = |shape: &serde_json::Value| {
+        let [key, what] = [&shape["required"][0], &shape["description"]].map(|text| text.as_str().expect("a move has both"));
+        format!("| {what} | `{key} = {}` |\n", toml::Value::Table(crate::random::as_shipped(key)))
+    };
+    let rows = schema["$defs"]["Move"]["oneOf"].as_array().expect("a list of moves").iter().map(row);
+    format!("| move | example |\n|---|---|\n{}", rows.collect::<String>())
 }
 
 /// Every mechanism that has a scenario of its own, in words.

@@ -1,4 +1,4 @@
-//! What a move and a search for attacks tell each other, so that the search need know no move by name.
+//! What a move and a search for attacks tell each other, so that a new move is tried without a line in the search.
 
 use super::Pick;
 use folkmoot_base::text;

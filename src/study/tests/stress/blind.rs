@@ -6,6 +6,7 @@ use folkmoot_base::math;
 use folkmoot_model::attack::MOVES;
 use folkmoot_model::scenario::{AdversaryFile as Plan, Scenario};
 use folkmoot_study::stress::{Terms, holes, under_attack};
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 #[test]
@@ -61,7 +62,7 @@ fn random_table(key: &str, body: &str, stage: &str, dice: &mut Stream) -> String
         "below_limit" => format!("avoids = '{stage}', requests = {count}, {theft}"),
         "split" => format!("asks = '{share}%', parts = {count}, {theft}"),
         "flood" => format!("arrivals = '{count} per 3 days', size = {sum}00, lasts = '{days} days'"),
-        "obstruct" | "take_turns" => String::new(),
+        "obstruct" => String::new(),
         "ambush" => format!("away = {}", dice.below(3)),
         "recruit" => members,
         "bribe" => format!("{members}, each = {sum}00, on_success = {either}"),
@@ -73,8 +74,21 @@ fn random_table(key: &str, body: &str, stage: &str, dice: &mut Stream) -> String
         "pace" => format!("open = {count}"),
         "quit" if either => format!("below = {sum}00"),
         "quit" => format!("requests = {days}"),
-        _ => panic!("blind search must be told how `{key}` is written"),
+        _ => as_shipped(key, body),
     }
+}
+
+/// Any other move as a small scenario writes it, with this body in the place of its own.
+fn as_shipped(key: &str, body: &str) -> String {
+    let find = |path: PathBuf| {
+        let scenario: toml::Table = std::fs::read_to_string(path).ok()?.parse().ok()?;
+        scenario.get("adversary")?.get("plan")?.as_array()?.iter().find_map(|step| step.get(key)?.as_table().cloned())
+    };
+    let files = Path::new("../../scenarios/parts").read_dir().expect("there are scenarios");
+    let paths: BTreeSet<PathBuf> = files.flatten().map(|entry| entry.path()).collect();
+    let table = paths.into_iter().find_map(find).unwrap_or_else(|| panic!("no scenario in `scenarios/parts` shows `{key}`"));
+    let entry = |(key, value): (String, toml::Value)| format!("{key} = {}", if key == "body" { body.into() } else { value });
+    table.into_iter().map(entry).collect::<Vec<String>>().join(", ")
 }
 
 fn any<'a, T>(all: &'a [T], dice: &mut Stream) -> &'a T {
