@@ -64,7 +64,8 @@ impl Case<'_> {
     /// The change that helps most, what it costs, and what the adversary does then.
     fn advice(&self, holes: &Holes, remedies: &Remedies) -> String {
         let Some((letter, best)) = lettered(remedies).find(|(_, remedy)| remedy.helps()) else {
-            return paragraph("No change that was tried clearly helps against an adversary who plans anew.", "");
+            let hint = "If nobody could win so many of you, or not so cheaply, say so with `--budget` or `[prices]`.";
+            return paragraph(&format!("No change that was tried clearly helps against an adversary who plans anew. {hint}"), "");
         };
         let opening = if remedies.changes.iter().any(Remedy::helps) {
             "One change helps most"

@@ -73,8 +73,8 @@ impl Tactic for Split {
 
     fn dials(&mut self) -> Vec<Dial<'_>> {
         let Split { asks, parts, diverted, every, .. } = self;
-        // As many more for each month between two.
-        let most = MOST_AT_ONCE * (1 + (every.0 / Length::days(30).0).min(5) as u32);
+        // As many more for each week between two.
+        let most = MOST_AT_ONCE * (1 + (every.0 / Length::days(7).0).min(5) as u32);
         vec![Dial::Share(asks), Dial::Count(parts, most), Dial::Share(diverted), Dial::Period(every)]
     }
 }

@@ -14,7 +14,7 @@ use super::dials::two_digits;
 use super::lab::{Halt, Lab, under_attack};
 use super::race::{Aim, FIRST_REPLICATE, Search};
 use super::remedies::{Burden, HELPS, Remedies, Remedy};
-use super::verdict::Mean;
+use super::verdict::{Attack, Mean};
 use super::{Holes, Plan, Terms, plans_of};
 use crate::runs::{Ensemble, Run};
 use folkmoot_base::stats::Kind;
@@ -176,15 +176,16 @@ impl Inquest<'_, '_> {
     fn verdict(&mut self, candidate: &Candidate) -> Result<Remedy, Halt> {
         let burden = self.burdens(&[candidate], 0..self.terms[1].replicates)?[0];
         let mut search = Search::new(self.lab, &candidate.rules, &self.terms[1], "verdict")?;
-        let mut old_plans = Vec::new();
-        for hole in &self.holes.holes {
-            old_plans.push(search.judge(&hole.adversary)?.map(|attack| attack.damage));
-        }
+        let old: Vec<Option<Attack>> =
+            self.holes.holes.iter().map(|hole| search.judge(&hole.adversary)).collect::<Result<_, _>>()?;
         let [modest, rich] = candidate.best.each_ref().map(|plan| plan.as_ref().map_or(Ok(None), |plan| search.judge(plan)));
-        let (modest, rich) = (modest?, rich?);
-        // Whoever has more need not spend it.
-        let rich = modest.iter().chain(&rich).max_by(|one, other| one.gain.mean.total_cmp(&other.gain.mean)).cloned();
-        let new_plans = [modest, rich];
+        // Whoever plans anew may keep an old plan, and whoever has more need not spend it.
+        let known: Vec<Attack> = [modest?, rich?].iter().chain(&old).flatten().cloned().collect();
+        let new_plans = self.terms.each_ref().map(|terms| {
+            let within = known.iter().filter(|attack| terms.budget.is_none_or(|most| attack.largest_outlay <= most));
+            within.max_by(|one, other| one.gain.mean.total_cmp(&other.gain.mean)).cloned()
+        });
+        let old_plans = old.iter().map(|attack| attack.as_ref().map(|attack| attack.damage)).collect();
         Ok(Remedy { change: candidate.change.clone(), old_plans, new_plans, relief: Mean::default(), burden, curve: Vec::new() })
     }
 

@@ -4,6 +4,7 @@
 //!   screen   every opening once
 //!   refine   a race that keeps ideas apart                                    3 twentieths
 //!            the best of 12, 7, 4, 3 and 1 ideas climb among their neighbours 14 twentieths
+//!            with enough runs, the leader meets every plan one step away    2 twentieths more
 //!            drop what is not needed; a last race gives the order             3 twentieths
 //!   others   ideas that bring less, or cost less, climb without becoming the best one
 //! ```
@@ -61,6 +62,12 @@ impl Search<'_, '_> {
                 taken.insert(leader.idea());
             }
             field = self.heat(field, runs / 60)?;
+            // The lot may never fall on the one step that is missing.
+            if let Some(leader) = field.first().filter(|_| n <= rounds[3] && runs >= 2_000) {
+                let steps = self.enter([vec![leader.plan.clone()], self.space.steps(&leader.plan)].concat());
+                plans.push(leader.plan.clone());
+                field.splice(..1, self.race(steps, 2, runs / 16)?.into_iter().take(1));
+            }
         }
         plans.extend(champions(field).map(|champion| champion.plan));
         let mut field = self.heat(self.enter(plans), runs / 25)?;

@@ -108,7 +108,9 @@ impl Space {
                 let moves = [coalition, &[theft(0.9, 0.9)][..], &front.habits].concat();
                 plans.extend(ring_sizes(front.members).into_iter().map(|seats| self.plan(front, seats, moves.clone())));
             }
-            plans.push(self.plan(front, 1, [&[theft(1.15 * enough, 0.85)][..], &front.habits].concat()));
+            for (takes, asks) in [(1.15 * enough, 0.85), (1.04 * enough, 0.94)] {
+                plans.push(self.plan(front, 1, [&[theft(takes, asks)][..], &front.habits].concat()));
+            }
         }
         plans
     }
@@ -140,6 +142,15 @@ impl Space {
         let mut next = next.unwrap_or_else(|| plan.clone());
         next.plan.iter_mut().for_each(|step| self.keep_within_body(step));
         if dice.below(3) == 0 { self.neighbour(&next, dice) } else { next }
+    }
+
+    /// Every plan that is one step away: with one number turned, or with any move as it begins.
+    pub fn steps(&self, plan: &Plan) -> Vec<Plan> {
+        let turns =
+            |dial| [0.5, 0.85, 1.2, 2.0].map(|factor| self.gauge.turned(plan, |at| if at == dial { factor } else { 1.0 }));
+        let fronts = self.fronts.iter().filter(|front| front.is_of(plan));
+        let moves = fronts.flat_map(|front| front.sketches.iter().flat_map(|sketch| self.with(front, plan, sketch)));
+        (0..Gauge::n_dials(plan)).flat_map(turns).chain(moves).collect()
     }
 
     /// A plan without one of its moves, or with an insider less.

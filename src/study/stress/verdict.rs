@@ -50,6 +50,8 @@ pub struct Attack {
     pub price: Mean,
     /// The most that it has laid out at a time, mean over runs, major units.
     pub outlay: f64,
+    /// The same in the run in which it is largest.
+    pub largest_outlay: Money,
     /// Damage less price, as shares of all money.
     pub gain: Mean,
     /// Share of the runs in which it succeeds.
@@ -112,6 +114,7 @@ impl Search<'_, '_> {
             damage: Mean::of(&damage, if self.terms.goal == Goal::Harm { Kind::YesNo } else { Kind::Share })?,
             price: Mean::of(&all(&|episode| Money(episode.price).major()), Kind::Amount)?,
             outlay: stats::mean(&all(&|episode| Money(episode.outlay).major()))?,
+            largest_outlay: episodes.iter().map(|episode| Money(episode.outlay)).max()?,
             gain: Mean::of(&gain, Kind::Mean)?,
             success: Mean::of(&all(&|episode| f64::from(self.damage(episode) > threshold)), Kind::YesNo)?,
             requests: [0, 1].map(|which| stats::mean(&all(&|episode| episode.requests[which].into())).unwrap_or(0.0)),
