@@ -136,7 +136,9 @@ impl<'s, 'a> Search<'s, 'a> {
             |bar: f64| contender.mean(|run| if self.damage(run) > bar { 1.0 } else { 0.02 * self.damage(run) / bar.max(1e-9) });
         let worth = match self.aim {
             Aim::Return(part) => contender.mean(|episode| self.gain(episode, part)),
-            Aim::Exceedance(bar) => 10.0 * successes(bar) + contender.mean(|episode| self.damage(episode)),
+            Aim::Exceedance(bar) => {
+                10.0 * successes(bar) + contender.episodes.iter().map(|run| self.damage(run)).fold(0.0, f64::max)
+            }
             Aim::Bargain => {
                 let price = contender.mean(|episode| episode.price as f64).max(1.0);
                 0.2 * math::ln(successes(self.terms.goal.threshold(self.rules)).max(1e-30) / price)

@@ -5,7 +5,7 @@
 //!   refine   a race that keeps ideas apart                                    3 twentieths
 //!            the best of 12, 7, 4, 3 and 1 ideas climb among their neighbours 14 twentieths
 //!            with enough runs, the leader meets every plan one step away    2 twentieths more
-//!            drop what is not needed; a last race gives the order             3 twentieths
+//!            drop what is not needed; a last race gives the order             5 twentieths
 //!   others   ideas that bring less, or cost less, climb without becoming the best one
 //! ```
 //!
@@ -75,7 +75,13 @@ impl Search<'_, '_> {
         for Contender { plan, .. } in field {
             finalists.extend([self.simplify(plan.clone(), runs / 50)?, self.trim(plan)?]);
         }
-        Ok(champions([self.heat(self.enter(finalists), runs / 20)?, rest].concat()).collect())
+        let mut finalists = self.heat(self.enter(finalists), runs / 20)?;
+        // Few runs favour the ring that is one short: it saves a little always, and loses everything seldom.
+        if let Some(Contender { plan, .. }) = finalists.first() {
+            let rings = self.enter([vec![plan.clone()], self.space.with_one_more(plan)].concat());
+            finalists.splice(..1, self.heat(rings, runs / 10)?.into_iter().take(1));
+        }
+        Ok(champions([finalists, rest].concat()).collect())
     }
 
     /// Up to `n` plans that are other holes than the best and than each other, from whatever was seen on the way to it.

@@ -115,6 +115,21 @@ impl Space {
         plans
     }
 
+    /// The plan with one person more, in each place where it has people.
+    pub fn with_one_more(&self, plan: &Plan) -> Vec<Plan> {
+        let with = |at: usize| {
+            let mut plan = plan.clone();
+            match plan.plan.get_mut(at) {
+                Some(Move::Recruit(Recruit { seats, .. }) | Move::Bribe(Bribe { seats, .. })) => *seats += 1,
+                Some(_) => {}
+                None => plan.insiders.seats += 1,
+            }
+            plan.plan.iter_mut().for_each(|step| self.keep_within_body(step));
+            plan
+        };
+        (0..=plan.plan.len()).map(with).collect()
+    }
+
     /// The plan with each smaller number of people in one of its moves, the fewest first.
     pub fn with_fewer(plan: &Plan, at: usize) -> Vec<Plan> {
         let with = |fewer: u32| {

@@ -30,7 +30,9 @@ fn planted_holes_are_found_and_not_overstated() {
     }
     let boast = mean(&boasts);
     println!("missed {missed:?}; said less true return {:.4} ({:.4} to {:.4})", boast.mean, boast.low, boast.high);
-    assert!(missed.iter().all(|seed| *seed >= FIXED) && missed.len() as u64 <= seeds().end.saturating_sub(FIXED).div_ceil(30));
+    assert!(
+        missed.iter().all(|seed| *seed >= FIXED) && missed.len() <= seeds().filter(|seed| *seed >= FIXED).count().div_ceil(30)
+    );
     // Where all runs are alike, the two means differ by rounding.
     assert!(boasts.len() < 2 || boast.low < 1e-9 && boast.high > -1e-9);
 }
