@@ -9,6 +9,9 @@ use folkmoot_study::stress::{Terms, holes, under_attack};
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
+/// Runs of the search, as in the full gate. With half of them it keeps a fourth insider in `attacker_alone`, and loses by that one's price.
+const RUNS: u64 = 800;
+
 #[test]
 fn blind_search_with_ten_times_the_runs_does_no_better() {
     let runs: Option<u64> = asked("FOLKMOOT_BLIND").map(|runs| runs.parse().expect("`FOLKMOOT_BLIND` is a number of runs"));
@@ -16,7 +19,7 @@ fn blind_search_with_ten_times_the_runs_does_no_better() {
     let mut paths: Vec<PathBuf> = folder.read_dir().unwrap().map(|entry| entry.unwrap().path()).collect();
     paths.retain(|path| path.to_string_lossy().ends_with(if runs.is_some() { ".toml" } else { "attacker_alone.toml" }));
     paths.sort();
-    paths.retain(|path| !holds_its_own(&Scenario::load(path).unwrap(), runs.unwrap_or(400)));
+    paths.retain(|path| !holds_its_own(&Scenario::load(path).unwrap(), runs.unwrap_or(RUNS)));
     assert!(paths.is_empty(), "blind search does better on {paths:?}");
 }
 
