@@ -17,3 +17,6 @@ pub mod asking {}
 
 #[doc = include_str!("trusting.md")]
 pub mod trusting {}
+
+#[doc = include_str!("explaining.md")]
+pub mod explaining {}
