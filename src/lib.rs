@@ -35,6 +35,7 @@
 //! | [`attack`] | the adversary's moves |
 //! | [`engine`] | the day in six phases |
 //! | [`event`] | everything that can happen |
+//! | [`control`] | who can carry a decision and who can stop it, over its whole way |
 //! | [`story`] | what happened, in plain sentences |
 //! | [`metrics`] | what is measured |
 //! | [`theory`] | closed forms: what must come out where the answer is known |
@@ -68,7 +69,7 @@
 //! Each of these has a guard in `tests/it` or in `.clippy.toml` that fails when it is broken.
 
 pub use folkmoot_base::{dice, math, power, rules, stats, text, theory, units};
-pub use folkmoot_model::{agents, attack, engine, event, metrics, scenario, story, world};
+pub use folkmoot_model::{agents, attack, control, engine, event, metrics, scenario, story, world};
 pub use folkmoot_study::{discovery, error, experiment, export, folder, plan, runs, stress, tables};
 pub use folkmoot_validate as validate;
 

@@ -15,6 +15,8 @@ pub mod engine;
 
 pub mod event;
 
+pub mod control;
+
 pub mod story;
 
 pub mod metrics;

@@ -469,9 +469,22 @@ fn every_rule_of_a_scenario_is_told_as_a_game() {
     place.says(&["every_rule.toml"], &expect![[r#"
         every_rule
         Who could turn what?
-
-        Power at rest: every stage alone, everybody takes part and takes a side.
         Weights and people are those of run 0 before its first day, seed 1.
+
+        POWER OVER THE WHOLE WAY
+        A coalition carries a proposal if it gets through while all others vote against it and object on
+        grounds that stand, and stops it if all others cannot carry it. All seats of a party act together.
+        Left out: staying away to break a quorum, who may ask, who speaks first, and whether the money is
+        there.
+
+
+        operational, of makers: stages own, board, chair, veto, houses, vote and never
+
+        Not even all together can carry it.
+
+
+        STAGE BY STAGE
+        Every stage alone; everybody takes part and takes a side.
 
         operational / own: consent by makers
         stopped by 1 or more of 3 seats

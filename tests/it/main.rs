@@ -50,5 +50,6 @@ mod sweep;
 mod tidy;
 mod trace;
 mod vectors;
+mod whole_way;
 mod without;
 mod words;

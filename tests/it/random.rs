@@ -82,7 +82,7 @@ struct Cast {
     own_cell: (u32, bool),
 }
 
-fn scenario(number: u64) -> String {
+pub fn scenario(number: u64) -> String {
     let mut choices = Choices::of("random scenario", number);
     let c = &mut choices;
     let mut text = opening(c);

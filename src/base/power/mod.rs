@@ -21,6 +21,7 @@
 //!
 //! ```text
 //!   rules::Mechanism, seats -- stage --> Body (who wins together, and what that does) -- profile --> Power
+//!   rules::Route, seats ------ compound --> Compound (the whole way of a decision) ------------> PowerTable
 //! ```
 //!
 //! Functions here are pure: no world and no I/O. Only `sample` draws, from the addressed stream that its caller hands in.
@@ -31,6 +32,7 @@
 
 mod banzhaf;
 mod census;
+mod compound;
 mod concentration;
 mod game;
 mod halves;
@@ -50,6 +52,7 @@ mod wide;
 
 pub use crate::math::fraction::Fraction;
 pub use banzhaf::{Banzhaf, Counts};
+pub use compound::{Assembly, Compound, Indices, PowerTable, Seating};
 pub use concentration::{Concentration, fewest, largest_first};
 pub use game::{Game, GameError};
 pub use jury::{expert_weights, majority_correct, penrose_approximation, penrose_pivot, weighted_correct};
@@ -62,7 +65,8 @@ pub use stage::{Seat, at_rest, passes};
 pub use tiered::{Tier, Tiered};
 
 /// How a number was found.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize)]
+#[serde(tag = "name", rename_all = "snake_case")]
 pub enum Method {
     /// By counting every coalition.
     Exact,
@@ -74,7 +78,7 @@ pub enum Method {
 }
 
 /// A number with the interval that it lies in.
-#[derive(Clone, Copy, Debug, PartialEq)]
+#[derive(Clone, Copy, Debug, PartialEq, serde::Serialize)]
 pub struct Estimate {
     /// The number, or the best guess at it.
     pub value: f64,

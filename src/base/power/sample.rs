@@ -11,7 +11,7 @@ use crate::dice::Stream;
 use crate::math;
 
 /// Standard errors to each side of a 95 % interval.
-const Z: f64 = 1.959_963_984_540_054;
+pub(super) const Z: f64 = 1.959_963_984_540_054;
 
 /// Banzhaf's and Coleman's indices of any rule, from random coalitions.
 ///
@@ -179,7 +179,7 @@ pub(super) fn shapley(
 }
 
 /// A share with Wilson's interval, which stays inside 0 to 1 and has a width where nothing or everything was hit.
-fn wilson(hits: f64, draws: f64) -> Estimate {
+pub(super) fn wilson(hits: f64, draws: f64) -> Estimate {
     assert!(draws > 0.0, "of no draws there is no share");
     let value = hits / draws;
     let middle = (value + Z * Z / (2.0 * draws)) / (1.0 + Z * Z / draws);

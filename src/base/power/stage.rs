@@ -67,7 +67,7 @@ pub fn at_rest(mechanism: &Mechanism, seats: &[Seat], panel: Option<u32>) -> Res
 
 /// Whether a question passes with these in favour, while all others vote against it or object.
 pub fn passes(rule: &dyn Rule, electorate: Side, in_favour: Side) -> bool {
-    final_word(rule, electorate, in_favour, rest(electorate, in_favour)) == Verdict::Pass
+    final_word(rule, electorate, in_favour, electorate - in_favour) == Verdict::Pass
 }
 
 /// What a rule says when its time is over.
@@ -81,10 +81,6 @@ fn final_word(rule: &dyn Rule, electorate: Side, yes: Side, against: Side) -> Ve
         objections,
         ..Facts::all_spoken(electorate)
     })
-}
-
-fn rest(all: Side, some: Side) -> Side {
-    Side { seats: all.seats - some.seats, weight: all.weight - some.weight }
 }
 
 fn dictator(seats: &[Seat]) -> Result<Form, GameError> {
@@ -102,7 +98,7 @@ fn seats_win(rule: &dyn Rule, acts: Acts, seats: &[Seat]) -> Result<Form, GameEr
         let acting = Side { seats: heads, weight: Weight(weight) };
         match acts {
             Acts::Carry => passes(rule, electorate, acting),
-            Acts::Stop => final_word(rule, electorate, rest(electorate, acting), acting) == Verdict::Block,
+            Acts::Stop => final_word(rule, electorate, electorate - acting, acting) == Verdict::Block,
         }
     };
     let mut quotas: Vec<u128> = Vec::with_capacity(weights.len() + 1);

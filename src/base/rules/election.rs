@@ -60,6 +60,18 @@ impl Election {
         self.terms.is_none_or(|most| served < most)
     }
 
+    /// Seats that so many electors are sure of against so many others, if both sides have candidates enough and spread their votes
+    /// as well as they can. A tie goes to the others.
+    pub fn seats_won(&self, electors: u32, others: u32) -> u32 {
+        match self.ballot {
+            Ballot::Single => {
+                (1..=self.seats).take_while(|won| electors / won > others / (self.seats - won + 1)).last().unwrap_or(0)
+            }
+            Ballot::Block if electors > others => self.seats,
+            Ballot::Block => 0,
+        }
+    }
+
     /// Votes of each elector.
     pub fn votes_each(&self) -> u32 {
         match self.ballot {

@@ -117,7 +117,7 @@ pub enum Verdict {
 }
 
 /// Seats, and the voting weight that they carry.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Side {
     /// Number of seats.
     pub seats: u32,
@@ -143,6 +143,13 @@ impl std::ops::Add for Side {
     type Output = Side;
     fn add(self, other: Side) -> Side {
         Side { seats: self.seats + other.seats, weight: self.weight + other.weight }
+    }
+}
+
+impl std::ops::Sub for Side {
+    type Output = Side;
+    fn sub(self, part: Side) -> Side {
+        Side { seats: self.seats - part.seats, weight: self.weight - part.weight }
     }
 }
 

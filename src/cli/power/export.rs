@@ -2,7 +2,8 @@
 
 use super::sheet::Sheet;
 use super::stages::AtRest;
-use super::words;
+use super::whole::WholeWay;
+use super::{ways, words};
 use crate::cli::figures::header;
 use crate::cli::{Failure, Output, talk};
 use crate::export::{Chart, Dot, Picture};
@@ -40,19 +41,19 @@ fn is_png(path: &Path) -> Option<bool> {
     }
 }
 
-/// Adds what goes into the folder: `power.csv` and a picture of every stage in which some seats have more power than others.
+/// Adds what goes into the folder: two tables, and a picture of every stage in which some seats have more power than others.
 ///
 /// # Errors
 /// When a run or a sweep has its results there, and when one of the files is there already, without `force`.
 pub fn attach<'r>(
     output: Output<'r>,
-    stages: &'r [AtRest],
+    (whole, stages): (&[WholeWay], &'r [AtRest]),
     folder: &Path,
     force: bool,
     command: &'r str,
 ) -> Result<Output<'r>, Failure> {
     refuse_results(folder)?;
-    let mut output = output.file("power.csv", table(stages));
+    let mut output = output.file("power.csv", table(stages)).file("whole_way.csv", ways::table(whole));
     let mut alike = Vec::new();
     if cfg!(feature = "plots") {
         for (stage, stem) in stages.iter().zip(stems("weight_and_power", stages.iter().map(AtRest::names))) {

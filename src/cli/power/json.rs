@@ -2,6 +2,7 @@
 
 use super::sheet::{Group, INDICES, Sheet};
 use super::stages::AtRest;
+use super::whole::WholeWay;
 use crate::power::{Acts, BigUint, Counts, Estimate, Minimal};
 use crate::scenario::Scenario;
 use serde_json::{Value, json};
@@ -40,8 +41,8 @@ pub fn of_sheet(sheet: &Sheet) -> Value {
     })
 }
 
-/// All stages of a scenario.
-pub fn of_stages(scenario: &Scenario, stages: &[AtRest]) -> Value {
+/// All decisions and all stages of a scenario.
+pub fn of_scenario(scenario: &Scenario, whole: &[WholeWay], stages: &[AtRest]) -> Value {
     let one = |stage: &AtRest| {
         json!({
             "kind": stage.kind,
@@ -57,6 +58,7 @@ pub fn of_stages(scenario: &Scenario, stages: &[AtRest]) -> Value {
         "scenario": scenario.name,
         "seed": scenario.seed.to_string(),
         "replicate": 0,
+        "whole_way": whole,
         "stages": stages.iter().map(one).collect::<Vec<Value>>(),
     })
 }

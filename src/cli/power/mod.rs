@@ -1,4 +1,4 @@
-//! `folkmoot power`: who could turn a decision, read off weights and quota, or off every stage of a scenario.
+//! `folkmoot power`: who could turn a decision, read off weights and quota, or off the routes of a scenario.
 
 mod export;
 mod input;
@@ -6,6 +6,8 @@ mod json;
 mod quota;
 pub mod sheet;
 pub mod stages;
+mod ways;
+mod whole;
 mod words;
 
 use super::line::Line;
@@ -21,8 +23,8 @@ Examples:
   folkmoot power --weights France=4,Italy=4,Luxembourg=1 --quota '> 50%'
   folkmoot power --file shares.csv --quota 2/3 --json  columns name and weight
   folkmoot power --weights 5,4,3 --quota 8 --out power.svg
-  folkmoot power partnership.toml                      every stage of every route, alone
-  folkmoot power partnership.toml --out power/         a table and pictures
+  folkmoot power partnership.toml                      the whole way of each decision, then each stage
+  folkmoot power partnership.toml --out power/         whole_way.csv, power.csv by stage, pictures
 
 A quota is a number of votes (`8`) or a share of all of them (`60%`, `2/3`). Meeting it is enough;
 behind `>` it must be exceeded, and a tie fails (`'> 50%'`).
@@ -40,20 +42,24 @@ Indices, by seat:
 The last three up to 20 seats. Counted exactly where that takes seconds, else sampled with 95 %
 intervals; the output says which.
 
-Of a scenario, everybody takes part and takes a side, weights stand as at the start of run 0, and
-stages are looked at one by one. Where silence passes, the coalitions are those who object: Banzhaf
+Of a scenario, everybody takes part and takes a side, and weights stand as at the start of run 0.
+First comes the whole way of each kind and size of decision: who can carry it, who can stop it, what
+electing a body is worth, and the indices by party and group. Banzhaf and Shapley of a group are the
+sums over its members; in the other three it acts as one.
+
+Then stages are taken one by one. Where silence passes, the coalitions are those who object: Banzhaf
 and Shapley are the same for carrying and for stopping, prevent and initiate are told of carrying,
 and Deegan-Packel, Holler and Johnston of stopping.
 
 With --json: one object {quota, total, ..., seats: [{name, weight, banzhaf, ...}]}, of a scenario
-{scenario, seed, replicate, stages: [...]}. An index is {value, low, high, exact}, exact as a
-fraction or null where it was sampled or a panel is drawn.";
+{scenario, seed, replicate, whole_way: [...], stages: [...]}. An index is {value, low, high}; of one
+body also exact, as a fraction or null where it was sampled or a panel is drawn.";
 
 /// Say who holds power before anybody acts: Banzhaf, Shapley-Shubik and others
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Args {
-    /// The scenario file, for the power of its seats in every stage
+    /// The scenario file, for the power over every decision and in every stage
     scenario: Option<PathBuf>,
     /// Change the scenario at a dotted path; may be given more than once
     #[arg(long = "set", value_name = "PATH=VALUE", value_parser = scenario::edit, requires = "scenario")]
@@ -70,7 +76,7 @@ pub struct Args {
     /// What a coalition needs to win: votes or a share of them
     #[arg(long, value_name = "Q", allow_hyphen_values = true, conflicts_with = "scenario")]
     quota: Option<String>,
-    /// A picture of weight against power, .svg or .png; of a scenario, a folder for a table and pictures
+    /// A picture of weight against power, .svg or .png; of a scenario, a folder for tables and pictures
     #[arg(long, value_name = "PATH")]
     out: Option<PathBuf>,
     /// Replace what is there
@@ -120,11 +126,15 @@ fn of_weights(args: &Args) -> Result<ExitCode, Failure> {
 
 fn of_scenario(args: &Args, path: &std::path::Path) -> Result<ExitCode, Failure> {
     let scenario = scenario::load(path, &scenario::with_seed(&args.sets, args.seed))?;
-    let stages = stages::of(&scenario);
+    let (whole, stages) = (whole::of(&scenario), stages::of(&scenario));
     let command = command(args);
-    let output = Output::of(args.json, || words::of_stages(&scenario, &stages), || json::of_stages(&scenario, &stages));
+    let output = Output::of(
+        args.json,
+        || words::of_scenario(&scenario, &ways::words(&scenario, &whole), &stages),
+        || json::of_scenario(&scenario, &whole, &stages),
+    );
     let Some(folder) = &args.out else { return output.print() };
-    export::attach(output, &stages, folder, args.force, &command)?.deliver(folder, folder)
+    export::attach(output, (&whole, &stages), folder, args.force, &command)?.deliver(folder, folder)
 }
 
 /// The command that says the same, without where it writes.

@@ -19,11 +19,12 @@ pub fn of_sheet(sheet: &Sheet, notes: &[&str]) -> String {
     format!("{}{notes}\n\n{}{}\n{}", sheet.rule(), seats(sheet), groups(sheet), whole(sheet))
 }
 
-/// All stages of a scenario.
-pub fn of_stages(scenario: &Scenario, stages: &[AtRest]) -> String {
+/// All stages of a scenario, after what is said of the whole way.
+pub fn of_scenario(scenario: &Scenario, whole: &str, stages: &[AtRest]) -> String {
     let mut text = format!("{}\n{}\n", scenario.name, scenario.question);
-    text += "\nPower at rest: every stage alone, everybody takes part and takes a side.\n";
     text += &format!("Weights and people are those of run 0 before its first day, seed {}.\n", scenario.seed);
+    text += whole;
+    text += "\nSTAGE BY STAGE\nEvery stage alone; everybody takes part and takes a side.\n";
     for stage in stages {
         let body = stage.body.as_ref().map_or_else(String::new, |body| format!(" by {body}"));
         text += &format!("\n{} / {}: {}{body}\n", stage.kind, stage.stage, stage.mechanism);

@@ -5,7 +5,7 @@ use folkmoot_base::math;
 use folkmoot_base::rules::Stage;
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::rules::weight::{Basis, Curve};
-use folkmoot_base::units::{Money, SourceId, StageId, Weight};
+use folkmoot_base::units::{Money, PartyId, SourceId, StageId, Weight};
 
 impl Scenario {
     /// What people call a group, body, kind or stage of this name.
@@ -18,6 +18,11 @@ impl Scenario {
         let name = &self.groups[group].name;
         let is_team = !self.names.contains_key(name) && self.cells.iter().any(|cell| cell.group.idx() == group);
         if is_team { format!("{} team", self.called(name)) } else { self.called(name) }
+    }
+
+    /// The group that a party belongs to.
+    pub fn group_of(&self, party: PartyId) -> usize {
+        self.groups.partition_point(|group| group.first <= party) - 1
     }
 
     /// Seats of the panel that is drawn for a proposal in a stage, after so many appeals; `None` where all members of its body sit.

@@ -24,8 +24,7 @@ impl<'s> Names<'s> {
 
     /// A party: its own name as it can be shown, or its group's with a number from 1.
     pub fn party(&self, party: PartyId) -> String {
-        let groups = &self.scenario.groups;
-        let group = &groups[groups.partition_point(|group| group.first <= party) - 1];
+        let group = &self.scenario.groups[self.scenario.group_of(party)];
         text::name(&group.name_of(group.place_of(party)))
     }
 

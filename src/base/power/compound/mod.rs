@@ -1,0 +1,215 @@
+//! A whole route as one game: a coalition carries a proposal if it leaves the route accepted while all others refuse and object, and
+//! stops it if all others together cannot carry it. The players are parties: all seats of one act together.
+//!
+//! ```text
+//!   route, cost, who sits where -- hurdle --> Compound --+-- smallest   who can carry, who can stop
+//!                                                        +-- bdd        indices, counted
+//!                                                        +-- draws      indices, sampled
+//! ```
+//!
+//! Nobody changes sides, so that what is sent back for revision ends as it did before. A coalition may lose a stage on purpose where
+//! that opens an easier way: a further member never does harm. Where a panel is drawn, a coalition carries with a probability.
+//!
+//! # Source
+//! Shapley, "Simple Games: An Outline of the Descriptive Theory" (1962), compound games.
+
+mod bdd;
+mod draws;
+mod hurdle;
+mod smallest;
+
+pub use hurdle::{Assembly, Seating};
+
+use super::{Acts, Estimate, Method};
+use crate::dice::Stream;
+use crate::rules::route::{advance, begin};
+use crate::rules::{Route, Side, Step};
+use crate::units::{Money, PartyId, StageId};
+use hurdle::{Hurdle, Lot};
+use serde::Serialize;
+use std::collections::BTreeMap;
+
+/// The game of a route for proposals of one cost.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Compound {
+    /// Each with where its endings lead, behind all that it leads to.
+    hurdles: Vec<(Hurdle, [Successor; 3])>,
+    start: Successor,
+    /// In the order of their ids.
+    parties: Vec<PartyId>,
+    /// By player.
+    votes: Vec<Say>,
+    /// The tally of all players. A tally has a counter for each stage, or for each group in a stage that counts groups.
+    all: Vec<Side>,
+}
+
+/// What a player adds to which counters of a tally.
+type Say = Vec<(usize, Side)>;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Successor {
+    Success,
+    Failure,
+    Hurdle(usize),
+}
+
+/// The power of a party or of a group; each from 0 to 1, and absent where it is a share of nothing.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize)]
+pub struct Indices {
+    /// Probability that the outcome depends on it when all others toss a coin; a group acts as one.
+    pub banzhaf_absolute: Estimate,
+    /// Share of all swings; of a group, the sum over its members.
+    pub banzhaf: Option<Estimate>,
+    /// Share of the orders of joining in which it turns the decision; of a group, the sum over its members.
+    pub shapley_shubik: Estimate,
+    /// Share of the coalitions that carry which it breaks by leaving; a group leaves as one.
+    pub coleman_prevent: Option<Estimate>,
+    /// Share of the other coalitions which it makes carry by joining; a group joins as one.
+    pub coleman_initiate: Option<Estimate>,
+}
+
+/// Everybody's power in a [`Compound`].
+#[derive(Clone, Debug, PartialEq)]
+pub struct PowerTable {
+    /// How it was found. What is exact is so but for the rounding of floats.
+    pub method: Method,
+    /// Coleman's power to act: share of coalitions that carry, 0 to 1.
+    pub act: Estimate,
+    /// In the order of [`Compound::parties`].
+    pub parties: Vec<Indices>,
+    /// By group, up to the last that has a player.
+    pub groups: Vec<Indices>,
+}
+
+/// A game while its route is walked.
+struct Layup<'r> {
+    route: &'r Route,
+    cost: Money,
+    assembly: &'r mut dyn FnMut(StageId) -> Assembly,
+    /// By stage, once it is entered.
+    entered: Vec<Option<Successor>>,
+    hurdles: Vec<(Hurdle, [Successor; 3])>,
+    votes: BTreeMap<PartyId, Say>,
+    n_counters: usize,
+}
+
+impl Layup<'_> {
+    fn follow(&mut self, step: Step) -> Result<Successor, &'static str> {
+        let stage = match step {
+            Step::Enter(stage) | Step::Escalate(stage) => stage,
+            Step::Passed => return Ok(Successor::Success),
+            Step::Revise(..) | Step::Rejected | Step::Lapsed | Step::Withdrawn => return Ok(Successor::Failure),
+        };
+        if let Some(known) = self.entered[stage.idx()] {
+            return Ok(known);
+        }
+        // What comes back to a stage goes round for ever.
+        self.entered[stage.idx()] = Some(Successor::Failure);
+        let assembly = (self.assembly)(stage);
+        let hurdle = Hurdle::new(&self.route[stage.idx()], &assembly, self.n_counters, &mut self.votes)?;
+        self.n_counters = hurdle.counters.end;
+        let mut next = [Successor::Failure; 3];
+        for ending in hurdle.endings.iter().flatten() {
+            next[*ending as usize] = self.follow(advance(self.route, stage, *ending, self.cost, u8::MAX))?;
+        }
+        self.hurdles.push((hurdle, next));
+        Ok(*self.entered[stage.idx()].insert(Successor::Hurdle(self.hurdles.len() - 1)))
+    }
+}
+
+impl Compound {
+    /// The game of a route for a proposal of this cost.
+    ///
+    /// * `assembly`: who sits in a stage; asked once for each that some coalition can bring the proposal to.
+    ///
+    /// # Errors
+    /// Why there is no game, as a clause: a rule on the way is none, or the outcome depends on nobody.
+    pub fn of(route: &Route, cost: Money, assembly: &mut dyn FnMut(StageId) -> Assembly) -> Result<Compound, &'static str> {
+        let entered = vec![None; route.len()];
+        let mut layup = Layup { route, cost, assembly, entered, hurdles: Vec::new(), votes: BTreeMap::new(), n_counters: 0 };
+        let start = layup.follow(begin(route, cost))?;
+        let (parties, votes) = layup.votes.into_iter().unzip();
+        let mut game = Compound { hurdles: layup.hurdles, start, parties, votes, all: vec![Side::default(); layup.n_counters] };
+        game.all = game.tally(0..game.parties.len());
+        match [Acts::Carry, Acts::Stop].map(|acts| game.succeeds(acts, &game.all)) {
+            [false, _] => Err(Compound::NEVER),
+            [_, false] => Err(Compound::ALWAYS),
+            [true, true] => Ok(game),
+        }
+    }
+
+    /// Why a route that accepts nothing is no game.
+    pub const NEVER: &'static str = "not even all together can carry it";
+
+    /// Why a route that accepts everything is none.
+    pub const ALWAYS: &'static str = "nobody can stop it";
+
+    /// Everybody with a seat on the way, in order.
+    pub fn parties(&self) -> &[PartyId] {
+        &self.parties
+    }
+
+    /// Whether these parties, each named once, carry or stop a proposal against all others, whoever is drawn for a panel.
+    pub fn can(&self, acts: Acts, parties: &[PartyId]) -> bool {
+        self.succeeds(acts, &self.tally(self.players(parties)))
+    }
+
+    /// Whether those of these parties who play have the same say in every stage.
+    pub fn are_alike(&self, parties: &[PartyId]) -> bool {
+        self.players(parties).is_sorted_by(|one, other| self.votes[*one] == self.votes[*other])
+    }
+
+    /// Everybody's power: counted where that takes seconds, else sampled from the stream.
+    ///
+    /// * `group_of`: the group of each of [`Compound::parties`], from 0.
+    pub fn power(&self, group_of: &[usize], stream: &mut Stream) -> PowerTable {
+        self.counted(group_of).unwrap_or_else(|| self.sampled(group_of, None, stream))
+    }
+
+    fn players(&self, parties: &[PartyId]) -> impl Iterator<Item = usize> {
+        parties.iter().filter_map(|party| self.parties.binary_search(party).ok())
+    }
+
+    fn tally(&self, players: impl IntoIterator<Item = usize>) -> Vec<Side> {
+        let mut tally = vec![Side::default(); self.all.len()];
+        players.into_iter().for_each(|player| self.shift(&mut tally, player, true));
+        tally
+    }
+
+    /// A player joins a tally, or leaves it.
+    fn shift(&self, tally: &mut [Side], player: usize, joins: bool) {
+        for &(counter, vote) in &self.votes[player] {
+            tally[counter] = if joins { tally[counter] + vote } else { tally[counter] - vote };
+        }
+    }
+
+    /// Whether those of a tally are sure to have their way.
+    fn succeeds(&self, acts: Acts, tally: &[Side]) -> bool {
+        match acts {
+            Acts::Carry => self.chance(tally, Lot::Worst) > 0.5,
+            Acts::Stop => self.chance(&minus(&self.all, tally), Lot::Best) < 0.5,
+        }
+    }
+
+    /// The probability that those of a tally carry.
+    fn chance(&self, tally: &[Side], lot: Lot) -> f64 {
+        let from = |next: Successor, known: &[f64]| match next {
+            Successor::Success => 1.0,
+            Successor::Failure => 0.0,
+            Successor::Hurdle(at) => known[at],
+        };
+        let mut known = Vec::with_capacity(self.hurdles.len());
+        for (hurdle, next) in &self.hurdles {
+            known.push(hurdle.chance(tally, lot, next.map(|next| from(next, &known))));
+        }
+        from(self.start, &known)
+    }
+}
+
+fn plus(tally: &[Side], more: &[Side]) -> Vec<Side> {
+    tally.iter().zip(more).map(|(some, more)| *some + *more).collect()
+}
+
+fn minus(tally: &[Side], part: &[Side]) -> Vec<Side> {
+    tally.iter().zip(part).map(|(all, part)| *all - *part).collect()
+}

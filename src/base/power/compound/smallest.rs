@@ -1,0 +1,141 @@
+//! The smallest coalition that carries, or stops: a greedy guess, then branch and bound for as long as a blink takes.
+//!
+//! Players stand in chains, in which each has at least the say of the next in every stage. Of a chain only the first so many are worth
+//! taking, so that a body of any size under one weighting is a single choice.
+
+use super::{Compound, minus, plus};
+use crate::power::Acts;
+use crate::rules::Side;
+use crate::rules::quorum::least;
+use crate::units::PartyId;
+use std::cmp::Reverse;
+
+/// Most chains that are searched.
+const MAX_CHAINS: usize = 64;
+
+/// Most branches that are tried: all that 16 players have.
+const MAX_BRANCHES: u32 = 1 << 17;
+
+impl Compound {
+    /// One smallest coalition that [`Compound::can`], in order, and whether it is proven that none is smaller.
+    pub fn smallest(&self, acts: Acts) -> (Vec<PartyId>, bool) {
+        let stages = self.hurdles.iter().map(|(hurdle, _)| hurdle.counters.clone());
+        let guesses =
+            stages.chain((self.hurdles.len() > 1).then_some(0..self.all.len())).map(|counters| self.greedy(acts, &counters));
+        let best = guesses.min_by_key(Vec::len).expect("a game has a stage");
+        let chains = self.chains();
+        let mut search = BranchAndBound { game: self, acts, tops: self.tops(), taken: Vec::new(), best, branches: 0 };
+        let nobody = self.tally([]);
+        let is_proven = !search.may_succeed(&nobody, &self.all, search.best.len() - 1)
+            || chains.as_ref().is_some_and(|chains| search.branch(chains, &nobody, &self.all));
+        search.best.sort_unstable();
+        (search.best.iter().map(|player| self.parties[*player]).collect(), is_proven)
+    }
+
+    /// All, less whoever is not needed, beginning with those who have least to say in these counters.
+    fn greedy(&self, acts: Acts, counters: &std::ops::Range<usize>) -> Vec<usize> {
+        let share = |&(counter, vote): &(usize, Side)| {
+            let all = self.all[counter];
+            f64::from(vote.seats) / f64::from(all.seats.max(1)) + vote.weight.0 as f64 / all.weight.0.max(1) as f64
+        };
+        let mut players: Vec<usize> = (0..self.votes.len()).rev().collect();
+        players.sort_by_cached_key(|player| {
+            let votes = self.votes[*player].iter();
+            let here = votes.clone().filter(|(counter, _)| counters.contains(counter));
+            // Floats without a sign are in the order of their bits.
+            [here.map(share).sum::<f64>(), votes.map(share).sum()].map(|say| say.abs().to_bits())
+        });
+        let mut tally = self.all.clone();
+        players.retain(|player| {
+            self.shift(&mut tally, *player, false);
+            let is_needed = !self.succeeds(acts, &tally);
+            if is_needed {
+                self.shift(&mut tally, *player, true);
+            }
+            is_needed
+        });
+        players
+    }
+
+    /// By counter and number of players: the most that they add to it.
+    fn tops(&self) -> Vec<Vec<Side>> {
+        let mut tops = vec![vec![Side::default()]; self.all.len()];
+        self.votes.iter().flatten().for_each(|(counter, vote)| tops[*counter].push(*vote));
+        for top in &mut tops {
+            top[1..].sort_unstable_by_key(|vote| Reverse(*vote));
+            (1..top.len()).for_each(|at| top[at] = top[at] + top[at - 1]);
+        }
+        tops
+    }
+
+    /// The longest last; `None` where they are too many.
+    fn chains(&self) -> Option<Vec<Chain>> {
+        let covers = |one: usize, other: usize| {
+            self.votes[other].iter().all(|less| self.votes[one].iter().any(|more| more.0 == less.0 && more.1 >= less.1))
+        };
+        let mut players: Vec<usize> = (0..self.votes.len()).collect();
+        players.sort_by_key(|player| Reverse(&self.votes[*player]));
+        let mut chains: Vec<Chain> = Vec::new();
+        for player in players {
+            let fits = |chain: &Chain| chain.players.last().is_some_and(|last| covers(*last, player));
+            let at = chains.iter().position(fits).or((chains.len() < MAX_CHAINS).then_some(chains.len()))?;
+            if at == chains.len() {
+                chains.push(Chain { players: Vec::new(), tallies: vec![self.tally([])] });
+            }
+            let Chain { players, tallies } = &mut chains[at];
+            tallies.push(plus(&tallies[players.len()], &self.tally([player])));
+            players.push(player);
+        }
+        chains.sort_by_key(|chain| chain.players.len());
+        Some(chains)
+    }
+}
+
+struct Chain {
+    players: Vec<usize>,
+    /// Of the first so many, from none to all.
+    tallies: Vec<Vec<Side>>,
+}
+
+struct BranchAndBound<'g> {
+    game: &'g Compound,
+    acts: Acts,
+    tops: Vec<Vec<Side>>,
+    /// From each chain so far.
+    taken: Vec<&'g [usize]>,
+    best: Vec<usize>,
+    branches: u32,
+}
+
+impl<'g> BranchAndBound<'g> {
+    /// Looks for a smaller coalition that adds to a tally from these chains, which hold `left`. False where it gave up.
+    fn branch(&mut self, chains: &'g [Chain], tally: &[Side], left: &[Side]) -> bool {
+        let Some((Chain { players, tallies }, later)) = chains.split_first() else {
+            self.best = self.taken.concat();
+            return true;
+        };
+        let left = minus(left, &tallies[players.len()]);
+        let so_far: usize = self.taken.iter().map(|some| some.len()).sum();
+        let needed = least(players.len() as u64, |n| self.may_succeed(&plus(tally, &tallies[n as usize]), &left, usize::MAX));
+        for n in needed as usize..=players.len() {
+            let Some(room) = self.best.len().checked_sub(so_far + n + 1) else { break };
+            let tally = plus(tally, &tallies[n]);
+            self.branches += 1;
+            self.taken.push(&players[..n]);
+            if self.branches > MAX_BRANCHES || self.may_succeed(&tally, &left, room) && !self.branch(later, &tally, &left) {
+                return false;
+            }
+            self.taken.pop();
+        }
+        true
+    }
+
+    /// Whether a tally would do with so many more of those who are left, if they were the strongest in every stage at once.
+    fn may_succeed(&self, tally: &[Side], left: &[Side], more: usize) -> bool {
+        let most = self.tops.iter().zip(left).map(|(top, left)| {
+            let top = top[more.min(top.len() - 1)];
+            Side { seats: top.seats.min(left.seats), weight: top.weight.min(left.weight) }
+        });
+        self.game.succeeds(self.acts, &plus(tally, &most.collect::<Vec<Side>>()))
+    }
+}

@@ -1,0 +1,123 @@
+//! Power over the whole way, in words and as a table.
+
+use super::sheet::INDICES;
+use super::whole::{Franchise, Player, WayPower, WholeWay};
+use super::words::index;
+use crate::cli::figures::{aligned, header};
+use crate::cli::telling::{wrapped, wrapped_after};
+use crate::power::{Estimate, Method};
+use crate::scenario::Scenario;
+use crate::story::words::{list, money};
+use crate::units::Money;
+
+const PREMISE: &str = "A coalition carries a proposal if it gets through while all others vote against it and object on grounds that \
+    stand, and stops it if all others cannot carry it. All seats of a party act together. Left out: staying away to break a quorum, who \
+    may ask, who speaks first, and whether the money is there.";
+
+/// Most members of a group that have a row each.
+const ROWS: usize = 10;
+
+/// A paragraph and a table for each.
+pub fn words(scenario: &Scenario, ways: &[WholeWay]) -> String {
+    let mut text = format!("\nPOWER OVER THE WHOLE WAY\n{}\n", wrapped(PREMISE, ""));
+    for way in ways {
+        text += &format!("\n{}\n{}\n", wrapped_after("", &heading(scenario, way), "  "), wrapped(&way.in_words, ""));
+        text.extend(way.power.iter().map(|power| rows(power, &way.notes)));
+        text.extend(way.election.iter().map(franchise));
+    }
+    text
+}
+
+fn heading(scenario: &Scenario, way: &WholeWay) -> String {
+    let limit = |word: &str, cost: Money| format!(", {word} {}{}", scenario.currency, money(cost).replace(' ', ","));
+    let limits = [way.cost.above.map(|cost| limit("above", cost)), way.cost.at_most.map(|cost| limit("up to", cost))];
+    let cases: String = limits.into_iter().chain([way.team.as_ref().map(|team| format!(", of {team}"))]).flatten().collect();
+    match &way.stages[..] {
+        [] => format!("{}{cases}: no stage", way.kind),
+        [only] => format!("{}{cases}: stage {only}", way.kind),
+        stages => format!("{}{cases}: stages {}", way.kind, list(stages)),
+    }
+}
+
+fn franchise(election: &Franchise) -> String {
+    let about = if election.power.as_ref().is_some_and(|power| power.method == Method::Exact) { "" } else { "about " };
+    let worth = election.electors_shapley_shubik.map_or_else(String::new, |shares| {
+        let [without, with] = shares.map(|share| format!("{:.0} %", 100.0 * share));
+        format!("Those who only elect then hold {about}{with} of the power (Shapley), instead of {without}. ")
+    });
+    let told =
+        format!("What electing is worth: suppose that electors seat whoever does their will. {worth}{}", election.in_words);
+    let notes = ["both sides find candidates", "a tied election goes against the proposal"];
+    format!("\n{}\n{}", wrapped(&told, ""), election.power.as_ref().map_or_else(String::new, |power| rows(power, &notes)))
+}
+
+/// Group by group, each followed by its strongest members.
+fn rows(power: &WayPower, notes: &[&str]) -> String {
+    let row =
+        |name: String, player: &Player| std::iter::once(name).chain(player.estimates().map(figure)).collect::<Vec<String>>();
+    let mut rows = vec![header("who,absolute,Banzhaf,Shapley,prevent,initiate")];
+    for (group, members) in power.groups.iter().zip(power.parties.chunk_by(|one, other| one.group == other.group)) {
+        let (n, is_summed) = (members.len(), members.len() > 1 && power.groups.len() > 1);
+        let margin = if is_summed { "  " } else { "" };
+        rows.extend(is_summed.then(|| row(format!("{}, together", group.group), group)));
+        if n > 1 && members.iter().all(|member| member.indices == members[0].indices) {
+            rows.push(row(
+                if is_summed { format!("  each of {n}") } else { format!("{}, each of {n}", group.group) },
+                &members[0],
+            ));
+            continue;
+        }
+        let mut members: Vec<&Player> = members.iter().collect();
+        members.sort_by(|one, other| other.indices.shapley_shubik.value.total_cmp(&one.indices.shapley_shubik.value));
+        rows.extend(members.iter().take(ROWS).map(|it| row(format!("{margin}{}", it.party.as_deref().unwrap_or_default()), it)));
+        rows.extend((n > ROWS).then(|| vec![format!("{margin}and {} more", n - ROWS)]));
+    }
+    let method = match power.method {
+        Method::Exact => "exact".to_owned(),
+        Method::Sampled { draws } => format!("{draws} coalitions and orders drawn, ± holds the 95 % interval"),
+    };
+    let notes: String = notes.iter().map(|note| format!("; {note}")).collect();
+    format!("\n{}{}\n", aligned(rows), wrapped(&format!("power to act {}; {method}{notes}", figure(Some(power.act))), ""))
+}
+
+/// What is sampled has the digits that its interval leaves, and the longer side of that, rounded up.
+fn figure(estimate: Option<Estimate>) -> String {
+    match estimate {
+        None => "-".to_owned(),
+        Some(Estimate { value, low, high }) if low < high => {
+            let margin = (high - value).max(value - low);
+            let digits = (3..8).find(|digits| margin.max(value) * f64::from(10_u32.pow(*digits)) >= 1.0).unwrap_or(8);
+            let (scale, digits) = (f64::from(10_u32.pow(digits)), digits as usize);
+            format!("{value:.digits$}±{:.digits$}", (margin * scale).ceil() / scale)
+        }
+        Some(exact) => index(exact.value),
+    }
+}
+
+const COLUMNS: &str = "kind,cost_above,cost_at_most,team,proposer,players,method,fewest_carry,fewest_stop,group,party,\
+    carries_alone,stops_alone";
+
+/// A row for each group and each party of each game; an empty cell is what does not apply or is not known.
+pub fn table(ways: &[WholeWay]) -> Vec<u8> {
+    let indices = INDICES[..5].iter().flat_map(|name| ["", "_low", "_high"].map(|end| format!("{name}{end}")));
+    let mut rows = vec![header(COLUMNS).into_iter().chain(indices).collect::<Vec<String>>()];
+    for way in ways {
+        let [above, at_most] = [way.cost.above, way.cost.at_most].map(|limit| limit.map(|cost| cost.major().to_string()));
+        let case = [Some(way.kind.clone()), above, at_most, way.team.clone(), way.proposer.clone()];
+        let electing = way.election.iter().flat_map(|election| &election.power).map(|power| ("electors", power));
+        for (players, power) in way.power.iter().map(|power| ("holders", power)).chain(electing) {
+            let method =
+                if let Method::Sampled { draws } = power.method { format!("sampled {draws}") } else { "exact".to_owned() };
+            let [carry, stop] = [&power.carry, &power.stop].map(|can| can.is_proven.then(|| can.smallest.len().to_string()));
+            let game = [Some(players.to_owned()), Some(method), carry, stop];
+            for player in power.groups.iter().chain(&power.parties) {
+                let [carries, stops] = [player.carries_alone, player.stops_alone].map(|can| Some(can.to_string()));
+                let ends = |index: Estimate| [index.value, index.low, index.high].map(|number| Some(number.to_string()));
+                let numbers = player.estimates().into_iter().flat_map(|index| index.map(ends).unwrap_or_default());
+                let who = [Some(player.group.clone()), player.party.clone(), carries, stops];
+                rows.push(case.iter().chain(&game).cloned().chain(who).chain(numbers).map(Option::unwrap_or_default).collect());
+            }
+        }
+    }
+    crate::folder::csv_table(rows)
+}

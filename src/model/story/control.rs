@@ -1,0 +1,113 @@
+//! Who can carry a decision and who can stop it, in sentences.
+
+use super::Names;
+use super::words::{joined, list};
+use crate::control::{Coalitions, Control, Procedure};
+use crate::scenario::{Scenario, thousands_apart};
+use folkmoot_base::power::Compound;
+use folkmoot_base::text::{self, capital};
+use folkmoot_base::units::PartyId;
+
+/// Most parties of one group that are called by name.
+const NAMED: usize = 3;
+
+/// Who can carry it and who can stop it, or why that cannot be said: whole sentences on one line.
+pub fn sentences(scenario: &Scenario, procedure: &Procedure) -> String {
+    let asks = procedure.proposer.map(|party| format!("Suppose that {} asks, and is recused. ", name(scenario, party)));
+    asks.unwrap_or_default() + &told(scenario, &procedure.control)
+}
+
+/// The same of one game.
+pub fn told(scenario: &Scenario, control: &Result<Control, &'static str>) -> String {
+    match control {
+        Ok(control) => {
+            let [carry, stop] = [(&control.carry, "carry"), (&control.stop, "stop")].map(|side| who_can(scenario, control, side));
+            format!("{carry} {stop}")
+        }
+        Err(why @ (Compound::NEVER | Compound::ALWAYS)) => format!("{}.", capital(why)),
+        Err(why) => format!("Who can carry or stop it cannot be read off the rules: {why}."),
+    }
+}
+
+fn who_can(scenario: &Scenario, control: &Control, (can, verb): (&Coalitions, &str)) -> String {
+    let lot = if control.has_panel { ", whoever is drawn" } else { "" };
+    let sentence = if can.parties.is_empty() {
+        let (parts, n) = (parts(scenario, control, &can.smallest, false), number(can.smallest.len()));
+        let against = if verb == "carry" && can.smallest.len() < control.n_parties { " against all others" } else { "" };
+        match (can.is_proven, &parts[..]) {
+            (true, [all]) if control.game.are_alike(control.game.parties()) => {
+                format!("it takes {all} to {verb} it{against}{lot}.")
+            }
+            (true, _) if can.smallest.len() == control.n_parties => format!("it takes {} to {verb} it{lot}.", list(&parts)),
+            (true, _) => format!("it takes {n} to {verb} it{against}{lot}, such as {}.", list(&parts)),
+            (false, _) => format!("as few as {n}, and perhaps fewer, can {verb} it{against}{lot}: {}.", list(&parts)),
+        }
+    } else {
+        format!("{} can {verb} it alone{lot}.", joined(&parts(scenario, control, &can.parties, true), "or"))
+    };
+    // Of a group it is news only if it is not everybody, and none of its members can do it alone.
+    let groups_of =
+        |parties: &[PartyId], group: usize| parties.iter().filter(|party| scenario.group_of(**party) == group).count();
+    let is_news =
+        |group: &&usize| groups_of(&can.parties, **group) == 0 && groups_of(&can.smallest, **group) < can.smallest.len();
+    let groups: Vec<String> = can.groups.iter().filter(is_news).map(|group| format!("the {}", scenario.people(*group))).collect();
+    match groups.is_empty() {
+        true => capital(&sentence),
+        false => format!("{} Acting as one, {} can {verb} it too.", capital(&sentence), joined(&groups, "or")),
+    }
+}
+
+/// Some parties, body by body where it is all the same who of a body they are, else group by group.
+///
+/// * `singly`: whether each is meant by itself.
+fn parts(scenario: &Scenario, control: &Control, parties: &[PartyId], singly: bool) -> Vec<String> {
+    let bodies = control.bodies.iter().map(|(id, sitting)| {
+        let body = &scenario.bodies[id.idx()];
+        let team = body.groups.iter().find(|group| scenario.groups[group.idx()].name == body.name);
+        let called = team.map_or_else(|| scenario.called(&body.name), |group| scenario.people(group.idx()));
+        (called, &sitting[..], body.members(&scenario.groups), false)
+    });
+    let groups =
+        control.game.parties().chunk_by(|one, other| scenario.group_of(*one) == scenario.group_of(*other)).map(|sitting| {
+            let group = scenario.group_of(sitting[0]);
+            (scenario.people(group), sitting, scenario.groups[group].count, true)
+        });
+    let (mut left, mut parts) = (parties.to_vec(), Vec::new());
+    for (called, sitting, members, is_group) in bodies.chain(groups) {
+        let sits = |party: &PartyId| sitting.binary_search(party).is_ok();
+        let (own, others): (Vec<PartyId>, Vec<PartyId>) = left.iter().copied().partition(sits);
+        let (n, is_all) = (number(sitting.len()), own.len() == sitting.len());
+        let is_any = sitting.len() > 1 && (is_all || !singly && control.game.are_alike(sitting));
+        if own.is_empty() || !is_any && !is_group {
+            continue;
+        }
+        let whom = match (called.ends_with('s'), sitting.len() < members as usize) {
+            (true, false) => called.clone(),
+            (true, true) => format!("{called} who have a say"),
+            (false, false) => format!("in the {called}"),
+            (false, true) => format!("who have a say in the {called}"),
+        };
+        let named = own.iter().map(|party| name(scenario, *party));
+        match own.len() {
+            _ if is_any && singly => parts.push(format!("any one of the {n} {whom}")),
+            2 if is_all => parts.push(format!("both {whom}")),
+            _ if is_any && is_all => parts.push(format!("all {n} {whom}")),
+            some if is_any => parts.push(format!("{} of the {n} {whom}", number(some))),
+            ..=NAMED => parts.extend(named),
+            some if singly => parts.push(format!("any one of a certain {} of the {n} {whom}", number(some))),
+            some => parts.push(format!("a certain {} of the {n} {whom}", number(some))),
+        }
+        left = others;
+    }
+    parts
+}
+
+/// A party; one that is all of its group and has no name of its own is called as the group is.
+fn name(scenario: &Scenario, party: PartyId) -> String {
+    let (own, group) = (Names::of(scenario).party(party), scenario.group_of(party));
+    if own == scenario.groups[group].name { format!("the {}", scenario.people(group)) } else { own.replace('_', " ") }
+}
+
+fn number(n: usize) -> String {
+    if n < 1000 { text::count(n as u32) } else { thousands_apart(&n.to_string(), ',') }
+}
