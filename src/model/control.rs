@@ -109,10 +109,15 @@ pub fn bands(route: &Route) -> Vec<CostBand> {
 /// One for each kind that somebody proposes and each band; more where it matters who asks. No index is computed.
 pub fn procedures(scenario: &Scenario) -> Vec<Procedure> {
     let sim = Simulation::new(scenario, 0);
+    let hostile = scenario.organisation.adversary.as_ref().map(|adversary| adversary.source);
     let mut all = Vec::new();
     for (idx, kind) in scenario.kinds.iter().enumerate() {
         let of_kind = |source: &SourceId| scenario.sources[source.idx()].kind.idx() == idx;
-        let sources: Vec<SourceId> = (0..scenario.sources.len()).map(SourceId::at).filter(of_kind).collect();
+        let mut sources: Vec<SourceId> = (0..scenario.sources.len()).map(SourceId::at).filter(of_kind).collect();
+        // The rules are the same with an adversary and without.
+        if sources.len() > 1 {
+            sources.retain(|source| Some(*source) != hostile);
+        }
         let may_be_free = sources.iter().any(|source| scenario.sources[source.idx()].cost.median() <= 0.0);
         for band in bands(&kind.route).into_iter().filter(|band| may_be_free || band.at_most != Some(Money(0))) {
             let mut cases = Vec::new();

@@ -477,11 +477,8 @@ fn every_rule_of_a_scenario_is_told_as_a_game() {
         Left out: staying away to break a quorum, who may ask, who speaks first, and whether the money is
         there.
 
-
         operational, of makers: stages own, board, chair, veto, houses, vote and never
-
         Not even all together can carry it.
-
 
         STAGE BY STAGE
         Every stage alone; everybody takes part and takes a side.
@@ -690,6 +687,33 @@ fn a_picture_is_written_once() {
 }
 
 #[test]
+fn the_whole_way_says_what_electing_is_worth() {
+    let said = Place::new().power(&[concat!(env!("CARGO_MANIFEST_DIR"), "/scenarios/mechanisms/elected_council.toml")]).stdout;
+    let said = String::from_utf8_lossy(&said);
+    expect![[r#"
+        grants: stage council
+        It takes two of the three who have a say in the council to carry it against all others. Any two can
+        stop it.
+
+        who                        absolute  Banzhaf  Shapley  prevent  initiate
+        red_candidates, each of 3  0.5000    0.3333   0.3333   0.5000   0.5000
+        power to act 0.5000; exact; those sit whom the first election chose
+
+        What electing is worth: suppose that electors seat whoever does their will. Those who only elect
+        then hold 100 % of the power (Shapley), instead of 0 %. It takes 16 of the 30 members to carry it
+        against all others. Any 15 can stop it.
+
+        who             absolute  Banzhaf  Shapley  prevent  initiate
+        red, together   1.0000    0.6667   0.6667   1.0000   1.0000
+          each of 20    0.1445    0.0333   0.0333   0.1689   0.1262
+        blue, together  0.9734    0.3333   0.3333   0.9862   0.9638
+          each of 10    0.1445    0.0333   0.0333   0.1689   0.1262
+        power to act 0.4278; exact; both sides find candidates; a tied election goes against the proposal
+    "#]]
+    .assert_eq(&said[said.find("grants:").expect("a kind")..said.find("\nSTAGE BY").expect("stages")]);
+}
+
+#[test]
 fn a_folder_holds_a_table_and_pictures() {
     let place = Place::new();
     place.write("every_rule.toml", EVERY_RULE);
@@ -697,6 +721,11 @@ fn a_folder_holds_a_table_and_pictures() {
     let table = fs::read_to_string(place.path("power/power.csv")).expect("a table");
     assert_eq!(table.lines().count(), 1 + 3 + 2 + 5 + 3 + 5 + 5, "{table}");
     assert!(table.lines().all(|line| line.split(',').count() == 24), "{table}");
+    let partnership = concat!(env!("CARGO_MANIFEST_DIR"), "/scenarios/partnership.toml");
+    let dearest = &place.json(&[partnership, "--out", "whole"])["whole_way"][4]["power"];
+    assert_eq!(dearest["groups"][5]["shapley_shubik"]["value"], 0.833_333_333_333);
+    let table = fs::read_to_string(place.path("whole/whole_way.csv")).expect("a table");
+    assert!(table.contains("operational,10000,,,,holders,exact,8,1,core,core 1,false,true,0.04296875,"), "{table}");
     let picture = place.path("power/plots/weight_and_power_operational_veto_holders.png");
     assert_eq!(picture.exists(), cfg!(feature = "plots"));
     place.refuses(

@@ -73,7 +73,7 @@ fn near(found: f64, expected: f64) {
     assert!((found - expected).abs() < 1e-10, "{found} is not {expected}");
 }
 
-/// Shapley and Shubik (1954): a president and houses of three and five share the power as 32 : 27 : 25.
+/// The small legislature of Shapley and Shubik (1954): a president and houses of three and five share the power as 32 : 27 : 25.
 #[test]
 fn two_houses_and_a_president_have_their_known_indices() {
     let groups = [("a", vec![1]), ("b", vec![1; 3]), ("c", vec![1; 5])];
@@ -108,6 +108,16 @@ fn two_hundred_seats_are_counted() {
     let [a, b] = [a, b].map(|house| Banzhaf::exact(&Game::weighted(house, half(house)).expect("a game")).expect("small weights"));
     power.parties.iter().zip(a.absolute).for_each(|(found, own)| near(found.banzhaf_absolute.value, own.value * b.act.value));
     assert_eq!(power.method, Method::Exact);
+}
+
+#[test]
+fn a_hundred_thousand_unequal_seats_have_their_smallest_coalitions() {
+    let crowd = "[people.crowd]\narchetype = 'community_member'\nseats = ['b']\ncount = 99_990\n\
+        tokens = { lognormal = { median = 100, sigma = 2 } }";
+    let (scenario, procedure) = first(&(text(&[("ab", vec![1; 5])], &[&council('a', 3), &vote('b')]) + crowd));
+    assert!(sentences(&scenario, &procedure).contains("Three of the five in the a can stop it, and no fewer can."));
+    // Half of such tokens lie with those above two standard deviations: 2.3 % of all.
+    assert!(matches!(fewest(&procedure.control.expect("a game")), [1_800..2_800, 3]));
 }
 
 fn members(coalition: usize) -> Vec<PartyId> {

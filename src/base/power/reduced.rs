@@ -43,8 +43,9 @@ impl Reduction {
         distinct.dedup();
         let factor = distinct.iter().copied().fold(0, crate::units::gcd).max(1);
         let class_of: Vec<Option<usize>> = game.weights().iter().map(|weight| distinct.binary_search(weight).ok()).collect();
-        let members = |idx: usize| class_of.iter().filter(|class| **class == Some(idx)).count();
-        let classes = distinct.iter().enumerate().map(|(idx, weight)| Class { weight: weight / factor, members: members(idx) });
+        let mut members = vec![0; distinct.len()];
+        class_of.iter().flatten().for_each(|class| members[*class] += 1);
+        let classes = distinct.iter().zip(members).map(|(weight, members)| Class { weight: weight / factor, members });
         Reduction {
             classes: classes.collect(),
             quotas: game.quotas()[..=n_players].iter().map(|quota| quota.div_ceil(u128::from(factor))).collect(),

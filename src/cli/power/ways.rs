@@ -8,6 +8,7 @@ use crate::cli::telling::{wrapped, wrapped_after};
 use crate::power::{Estimate, Method};
 use crate::scenario::Scenario;
 use crate::story::words::{list, money};
+use crate::text::message_line;
 use crate::units::Money;
 
 const PREMISE: &str = "A coalition carries a proposal if it gets through while all others vote against it and object on grounds that \
@@ -19,9 +20,9 @@ const ROWS: usize = 10;
 
 /// A paragraph and a table for each.
 pub fn words(scenario: &Scenario, ways: &[WholeWay]) -> String {
-    let mut text = format!("\nPOWER OVER THE WHOLE WAY\n{}\n", wrapped(PREMISE, ""));
+    let mut text = format!("\nPOWER OVER THE WHOLE WAY\n{}", wrapped(PREMISE, ""));
     for way in ways {
-        text += &format!("\n{}\n{}\n", wrapped_after("", &heading(scenario, way), "  "), wrapped(&way.in_words, ""));
+        text += &format!("\n{}{}", wrapped_after("", &message_line(&heading(scenario, way)), "  "), wrapped(&way.in_words, ""));
         text.extend(way.power.iter().map(|power| rows(power, &way.notes)));
         text.extend(way.election.iter().map(franchise));
     }
@@ -30,7 +31,10 @@ pub fn words(scenario: &Scenario, ways: &[WholeWay]) -> String {
 
 fn heading(scenario: &Scenario, way: &WholeWay) -> String {
     let limit = |word: &str, cost: Money| format!(", {word} {}{}", scenario.currency, money(cost).replace(' ', ","));
-    let limits = [way.cost.above.map(|cost| limit("above", cost)), way.cost.at_most.map(|cost| limit("up to", cost))];
+    let limits = [
+        way.cost.above.filter(|cost| cost.0 > 0).map(|cost| limit("above", cost)),
+        way.cost.at_most.map(|cost| limit("up to", cost)),
+    ];
     let cases: String = limits.into_iter().chain([way.team.as_ref().map(|team| format!(", of {team}"))]).flatten().collect();
     match &way.stages[..] {
         [] => format!("{}{cases}: no stage", way.kind),
@@ -48,7 +52,7 @@ fn franchise(election: &Franchise) -> String {
     let told =
         format!("What electing is worth: suppose that electors seat whoever does their will. {worth}{}", election.in_words);
     let notes = ["both sides find candidates", "a tied election goes against the proposal"];
-    format!("\n{}\n{}", wrapped(&told, ""), election.power.as_ref().map_or_else(String::new, |power| rows(power, &notes)))
+    format!("\n{}{}", wrapped(&told, ""), election.power.as_ref().map_or_else(String::new, |power| rows(power, &notes)))
 }
 
 /// Group by group, each followed by its strongest members.
@@ -77,7 +81,7 @@ fn rows(power: &WayPower, notes: &[&str]) -> String {
         Method::Sampled { draws } => format!("{draws} coalitions and orders drawn, ± holds the 95 % interval"),
     };
     let notes: String = notes.iter().map(|note| format!("; {note}")).collect();
-    format!("\n{}{}\n", aligned(rows), wrapped(&format!("power to act {}; {method}{notes}", figure(Some(power.act))), ""))
+    format!("\n{}{}", aligned(rows), wrapped(&format!("power to act {}; {method}{notes}", figure(Some(power.act))), ""))
 }
 
 /// What is sampled has the digits that its interval leaves, and the longer side of that, rounded up.

@@ -20,6 +20,13 @@ pub fn sentences(scenario: &Scenario, procedure: &Procedure) -> String {
 /// The same of one game.
 pub fn told(scenario: &Scenario, control: &Result<Control, &'static str>) -> String {
     match control {
+        Ok(control) if control.game.are_alike(control.game.parties()) && control.carry.parties.is_empty() => {
+            let carry = who_can(scenario, control, (&control.carry, "carry"));
+            match control.stop.smallest.len() {
+                1 => format!("{carry} Any one of them can stop it alone."),
+                n => format!("{carry} Any {} can stop it.", number(n)),
+            }
+        }
         Ok(control) => {
             let [carry, stop] = [(&control.carry, "carry"), (&control.stop, "stop")].map(|side| who_can(scenario, control, side));
             format!("{carry} {stop}")
@@ -39,6 +46,7 @@ fn who_can(scenario: &Scenario, control: &Control, (can, verb): (&Coalitions, &s
                 format!("it takes {all} to {verb} it{against}{lot}.")
             }
             (true, _) if can.smallest.len() == control.n_parties => format!("it takes {} to {verb} it{lot}.", list(&parts)),
+            (true, [all]) => format!("{all} can {verb} it{against}{lot}, and no fewer can."),
             (true, _) => format!("it takes {n} to {verb} it{against}{lot}, such as {}.", list(&parts)),
             (false, _) => format!("as few as {n}, and perhaps fewer, can {verb} it{against}{lot}: {}.", list(&parts)),
         }
@@ -61,7 +69,8 @@ fn who_can(scenario: &Scenario, control: &Control, (can, verb): (&Coalitions, &s
 ///
 /// * `singly`: whether each is meant by itself.
 fn parts(scenario: &Scenario, control: &Control, parties: &[PartyId], singly: bool) -> Vec<String> {
-    let bodies = control.bodies.iter().map(|(id, sitting)| {
+    // A body that is drawn is called after its panel, not after those who may be drawn.
+    let bodies = control.bodies.iter().filter(|(id, _)| scenario.bodies[id.idx()].drawn.is_none()).map(|(id, sitting)| {
         let body = &scenario.bodies[id.idx()];
         let team = body.groups.iter().find(|group| scenario.groups[group.idx()].name == body.name);
         let called = team.map_or_else(|| scenario.called(&body.name), |group| scenario.people(group.idx()));
@@ -81,6 +90,7 @@ fn parts(scenario: &Scenario, control: &Control, parties: &[PartyId], singly: bo
         if own.is_empty() || !is_any && !is_group {
             continue;
         }
+        let called = text::name(&called);
         let whom = match (called.ends_with('s'), sitting.len() < members as usize) {
             (true, false) => called.clone(),
             (true, true) => format!("{called} who have a say"),

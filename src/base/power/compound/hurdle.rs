@@ -81,7 +81,8 @@ impl Hurdle {
         let places = match &hurdle.seating {
             Seating::Own => None,
             Seating::Panel(size) => Some(*size),
-            Seating::Election(election, _) => Some(if stage.mechanism.is_alone() { 1 } else { election.seats }),
+            Seating::Election(election, _) if stage.mechanism.is_alone() && election.seats > 1 => return Err(UNLIKE),
+            Seating::Election(election, _) => Some(election.seats),
         };
         if let Some(places) = places {
             let each = seats[0].1.weight;
