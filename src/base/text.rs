@@ -149,6 +149,52 @@ pub fn part(share: Ratio) -> String {
     }
 }
 
+/// The same for a text that binds, where nothing is rounded: `66.7 %` is not two thirds.
+pub fn exact_part(share: Ratio) -> String {
+    match Ratio::new(share.num, share.den).map(|share| (share.num, share.den)) {
+        Some((1, 2 | 3) | (2, 3) | (3, 4)) => part(share),
+        _ => share.to_string().replace('%', " %"),
+    }
+}
+
+/// Whole sentences, in order. Each gets its capital and its full stop as it is added.
+#[derive(Clone, Debug, Default, PartialEq, Eq, serde::Serialize)]
+pub struct Prose(pub Vec<String>);
+
+impl Prose {
+    /// One sentence.
+    pub fn of(sentence: impl AsRef<str>) -> Prose {
+        Prose::default().and(sentence)
+    }
+
+    /// With one more.
+    pub fn and(mut self, sentence: impl AsRef<str>) -> Prose {
+        self.0.push(capital(sentence.as_ref()) + ".");
+        self
+    }
+
+    /// With one more, where it is true.
+    pub fn and_if(self, is_true: bool, sentence: impl AsRef<str>) -> Prose {
+        self.and_any(is_true.then_some(sentence))
+    }
+
+    /// With as many more as there are.
+    pub fn and_any(self, sentences: impl IntoIterator<Item = impl AsRef<str>>) -> Prose {
+        sentences.into_iter().fold(self, Prose::and)
+    }
+
+    /// With those of another text behind them.
+    pub fn then(mut self, more: impl Into<Option<Prose>>) -> Prose {
+        self.0.extend(more.into().unwrap_or_default().0);
+        self
+    }
+
+    /// As one paragraph.
+    pub fn text(&self) -> String {
+        self.0.join(" ")
+    }
+}
+
 /// A number with the digits that it needs, up to two after the point.
 pub fn number(value: f64) -> String {
     let text = format!("{value:.2}");

@@ -10,6 +10,7 @@ mod compare;
 mod conducting;
 mod dead;
 mod discover;
+mod explain;
 mod failure;
 mod figures;
 mod finding;
@@ -51,6 +52,7 @@ const EXAMPLES: &str = "\
 Start here:
   folkmoot new --list                      what there is to start from
   folkmoot new partnership                 a scenario file of your own
+  folkmoot explain partnership.toml        its rules in plain words
   folkmoot run partnership.toml            run it: numbers, tables, pictures
   folkmoot sweep window.toml               run it under many rules: see `folkmoot new --experiment`
   folkmoot sensitivity output/window       which of its inputs the outcomes depend on
@@ -97,6 +99,7 @@ macro_rules! verbs {
 verbs! {
     New: new,
     Check: check,
+    Explain: explain,
     Run: run,
     Sweep: sweep,
     Merge: merge,

@@ -18,6 +18,7 @@ mod dice;
 mod discover;
 mod discovery_oracle;
 mod ending;
+mod explain;
 mod folders;
 mod fuzz;
 mod groups;

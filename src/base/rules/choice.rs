@@ -9,8 +9,8 @@ use super::draft::one;
 use super::tally::run_off::run_off;
 use super::tally::snapshot::{add_up, last_round};
 use super::weight::{Basis, Curve};
-use super::{Article, Asks, Draft, Enough, Facts, Opening, Play, Resolve, Rule, Verdict, Weighting, round};
-use crate::text::{count, part};
+use super::{Article, Asks, Draft, Enough, Facts, Opening, Play, Resolve, Rule, Tempo, Verdict, Weighting, round};
+use crate::text::{Prose, count, exact_part, part};
 use crate::theory::ballots::Counting;
 use crate::units::{Ratio, Tick, Ticks, Weight};
 use crate::written::Length;
@@ -324,6 +324,25 @@ impl Rule for Choice {
         "others are chosen"
     }
 
+    fn provisions(&self, article: &Article) -> Prose {
+        let Article { what, who, meeting, time, .. } = article;
+        let most = match self.winners {
+            1 => "the request with the most votes passes".to_owned(),
+            n => format!("the {} requests with the most votes pass", count(n)),
+        };
+        Prose::of(format!("{what} goes to {who}{meeting}"))
+            .and(format!("every {} they choose among all requests that wait", time(self.every)))
+            .then(self.ballot.provisions())
+            .and(format!("{most}, and the others lapse"))
+            .and("a tie for a winning place goes to the older request, and none passes without a vote")
+            .and_if(self.or_none, "\"None of these\" is on the ballot, and nothing passes that comes behind it")
+            .and_any(self.quorum.map(|share| format!("all lapse unless at least {} of all votes are cast", exact_part(share))))
+    }
+
+    fn tempo(&self, _at_meeting: bool) -> Tempo {
+        round::tempo(self.every)
+    }
+
     fn outcomes(&self) -> [&'static str; 3] {
         ["it is chosen", "it is stopped", "it is not chosen"]
     }
@@ -338,6 +357,25 @@ impl Rule for Choice {
 
     fn play(&self) -> Result<Play, &'static str> {
         Err(round::TOGETHER)
+    }
+}
+
+impl Form {
+    fn provisions(self) -> Prose {
+        let ranked = Prose::of("each ballot ranks them, and counts for its first choice")
+            .and("until one has more than half, the last drops out and its ballots go to their next choice");
+        let spread = Prose::of("each ballot spreads its votes over them");
+        match self {
+            Form::Single => Prose::of("each ballot names one"),
+            Form::Approval => Prose::of("each ballot names any number of them, and counts in full for each"),
+            Form::Ranked => ranked.and("of two that are last, the one that was behind earlier drops out, or else the newer"),
+            Form::RankedSnapshot => {
+                ranked.and("of two that are last, the older drops out; one that is nobody's first choice stays in")
+            }
+            Form::Score => Prose::of(format!("a ballot gives each of them up to {TOP} points, which count as votes")),
+            Form::Weighted => spread,
+            Form::Quadratic => spread.and("what it gives to a request counts by its square root"),
+        }
     }
 }
 

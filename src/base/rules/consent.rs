@@ -4,7 +4,7 @@ use super::draft::one;
 use super::objection::Test;
 use super::optimistic::{Ground, nobody};
 use super::{Article, Asks, Draft, Electors, Facts, Opening, Resolve, Rule, Verdict};
-use crate::text::{count, counted};
+use crate::text::{Prose, count, counted};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -141,6 +141,19 @@ impl Rule for Consent {
             0 | 1 => format!("{who} must all agree{silent}"),
             many => format!("{who} must agree{silent}; it takes {} to stop it", counted(many, "objection")),
         }
+    }
+
+    fn provisions(&self, article: &Article) -> Prose {
+        let Article { what, who, meeting, .. } = article;
+        let among = if meeting.is_empty() { "them" } else { "those present" };
+        let s = if self.blocked_by == 1 { "s" } else { "" };
+        let answers = match self.missing {
+            None => "all must answer first: silence is not consent".to_owned(),
+            Some(missing) => format!("all but {} must answer first, and more than half in any case", count(missing)),
+        };
+        Prose::of(format!("{what} goes to {who} for consent{meeting}"))
+            .and(format!("it passes unless {} of {among} object{s}", count(self.blocked_by)))
+            .and_if(meeting.is_empty(), answers)
     }
 
     fn outcomes(&self) -> [&'static str; 3] {

@@ -3,7 +3,8 @@
 use super::draft::{a_fifth, nothing};
 use super::weight::Basis;
 use super::wide::Wide;
-use super::{Article, Count, Draft, Facts, Memory, Opening, Play, Resolve, Rule, Verdict, Weighting};
+use super::{Article, Count, Draft, Facts, Memory, Opening, Play, Resolve, Rule, Tempo, Verdict, Weighting};
+use crate::text::{Prose, exact_part};
 use crate::theory::conviction::keeps;
 use crate::units::{Ratio, Ticks};
 use crate::written::Length;
@@ -101,6 +102,19 @@ impl Rule for Conviction {
 
     fn article(&self, article: &Article) -> String {
         format!("support among {} must last, the longer the more is asked for", article.who)
+    }
+
+    fn provisions(&self, article: &Article) -> Prose {
+        let (reach, scale) = (exact_part(self.reach), exact_part(self.scale));
+        Prose::of(format!("{} goes to {} to gather support{}", article.what, article.who, article.meeting))
+.and(format!("support builds up: in {} it moves halfway to the share of all votes behind the request", self.half_life))
+.and("the request passes once its support is above a bar, which rises with the share of the free money that it asks for")
+.and(format!("it must ask for less than {reach}"))
+.and(format!("the bar is {scale} divided by the square of the gap between its share and that limit"))
+    }
+
+    fn tempo(&self, _at_meeting: bool) -> Tempo {
+        Tempo::of([Some(Ticks(1)), None, None], None)
     }
 
     fn outcomes(&self) -> [&'static str; 3] {

@@ -1,7 +1,7 @@
 //! A council: m of n approvals, and where it says so k vetoes; or several committees, each m of n, of which so many must approve.
 
-use super::{Article, Draft, Electors, Facts, Opening, Play, Resolve, Rule, Side, Verdict};
-use crate::text::{count, counted};
+use super::{Article, Draft, Electors, Facts, Opening, Play, Resolve, Rule, Side, Tempo, Verdict};
+use crate::text::{Prose, count, counted};
 use crate::units::Ticks;
 use crate::written::Length;
 use schemars::JsonSchema;
@@ -177,6 +177,35 @@ impl Rule for Council {
 
     fn tells_who_turned_it(&self) -> bool {
         self.not_before.is_some()
+    }
+
+    fn provisions(&self, article: &Article) -> Prose {
+        let Article { what, who, meeting, time, .. } = article;
+        let approve = |n: u32| if n == 1 { "approves" } else { "approve" };
+        let passes = match (self.committees, self.approvals) {
+            (None, 0) => "it needs no approval".to_owned(),
+            (None, n) => format!("it passes when {} of them {}", count(n), approve(n)),
+            (Some(groups), n) => format!(
+                "it passes when it has {} within {}{} of their groups",
+                counted(n, "approval"),
+                if groups == 1 { "" } else { "each of " },
+                count(groups)
+            ),
+        };
+        Prose::of(format!("{what} goes to {who}{meeting}"))
+            .and(passes)
+            .and_if(self.approvals > 0, "it is refused once too few are left who could approve")
+            .and_any(self.vetoes.map(|vetoes| format!("it takes only {} against to refuse it", counted(vetoes, "vote"))))
+            .and_any(self.wakes().map(|least| format!("it must be open for {} before it can pass", time(least))))
+            .and_if(self.approvals > 0 && !meeting.is_empty(), "if the meeting neither approves nor refuses it, it lapses")
+    }
+
+    fn tempo(&self, at_meeting: bool) -> Tempo {
+        let soonest = [self.wakes().or(Tempo::AT_ONCE), Tempo::AT_ONCE, Tempo::AT_ONCE.filter(|_| at_meeting)];
+        match self.approvals {
+            0 => Tempo::of(soonest, self.wakes().or(Some(Ticks(1)))),
+            _ => Tempo { soonest, ..Tempo::of_members(at_meeting, None) },
+        }
     }
 
     fn outcomes(&self) -> [&'static str; 3] {

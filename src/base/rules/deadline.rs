@@ -2,6 +2,7 @@
 
 use super::Draft;
 use super::quorum::Quorum;
+use crate::text::exact_part;
 use crate::units::{Ratio, Ticks};
 use crate::written::Length;
 use schemars::JsonSchema;
@@ -30,6 +31,19 @@ impl Early {
             Early::Never => "",
             Early::Carried | Early::Decided => "; it ends as soon as the result is certain",
             Early::Super(_) => "; it ends as soon as enough say yes",
+        }
+    }
+
+    /// The same in full.
+    pub fn provision(self) -> Option<String> {
+        match self {
+            Early::Never => None,
+            Early::Carried => Some("it passes early once the votes not yet cast cannot defeat it".to_owned()),
+            Early::Decided => Some("the vote ends early once the votes not yet cast cannot change the result".to_owned()),
+            Early::Super(share) => Some(format!(
+                "it passes early, whatever the turnout, once it has its majority and {} of all votes are in favour",
+                exact_part(share)
+            )),
         }
     }
 }
@@ -81,6 +95,23 @@ impl Late<Length> {
                 }
                 Late::ObjectionOnly { last: draft.ticks(keys[0], last), lasts: draft.ticks(keys[1], lasts) }
             }
+        }
+    }
+}
+
+impl Late {
+    /// When and by how much, in a sentence; `time` says a length.
+    pub fn provision(self, time: &dyn Fn(Ticks) -> String) -> Option<String> {
+        match self {
+            Late::Never => None,
+            Late::QuorumExtends(left) => {
+                Some(format!("the vote stays open for at least {} after that quorum is first met", time(left)))
+            }
+            Late::ObjectionOnly { last, lasts } => Some(format!(
+                "if the vote turns in its favour within {} of the end, votes against are taken for {} more",
+                time(last),
+                time(lasts)
+            )),
         }
     }
 }

@@ -1,5 +1,6 @@
 //! Elections of a body's seats: who is elected, for how long, and when those who elected want somebody else.
 
+use crate::text::{Prose, counted, exact_part};
 use crate::units::{BodyId, Ratio, Ticks};
 use crate::written::Length;
 use schemars::JsonSchema;
@@ -78,6 +79,21 @@ impl Election {
             Ballot::Single => 1,
             Ballot::Block => self.seats,
         }
+    }
+
+    /// In words, with who the `electors` are; `time` says a length.
+    pub fn provisions(&self, electors: &str, time: &dyn Fn(Ticks) -> String) -> Prose {
+        let recall = |recall: Recall| {
+            let (every, share) = (time(recall.every), exact_part(recall.share));
+            Prose::of(format!("every {every} those in office can be recalled by at least {share} of the electors"))
+                .and("an election follows at once, in which they may not stand")
+        };
+        let (seats, votes) = (counted(self.seats, "seat"), counted(self.votes_each(), "candidate"));
+        Prose::of(format!("they are the candidates for {seats}, filled every {} by a vote of {electors}", time(self.term)))
+            .and(format!("each elector votes for {votes}"))
+            .and("the most votes win; a tie goes to whoever is listed first")
+            .and_any(self.terms.map(|most| format!("nobody serves more than {} in a row", counted(most, "term"))))
+            .then(self.recall.map(recall))
     }
 }
 

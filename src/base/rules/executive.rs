@@ -1,6 +1,8 @@
 //! One member decides.
 
-use super::{Article, Draft, Facts, Opening, Resolve, Rule, Verdict};
+use super::{Article, Draft, Facts, Opening, Resolve, Rule, Tempo, Verdict};
+use crate::text::Prose;
+use crate::units::Ticks;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -51,6 +53,17 @@ impl Rule for Executive {
     fn article(&self, article: &Article) -> String {
         let one = if article.seats == 1 { "" } else { "one of " };
         format!("{one}{} decides alone", article.who)
+    }
+
+    fn provisions(&self, article: &Article) -> Prose {
+        let Article { what, who, meeting, .. } = article;
+        let first = if article.seats == 1 { "" } else { "the first member of " };
+        Prose::of(format!("{what} goes to {first}{who}, who approves or refuses it alone{meeting}"))
+            .and("an abstention lets it lapse")
+    }
+
+    fn tempo(&self, at_meeting: bool) -> Tempo {
+        Tempo { unless: Some("an office changes hands"), ..Tempo::of_members(at_meeting, None) }
     }
 
     fn outcomes(&self) -> [&'static str; 3] {

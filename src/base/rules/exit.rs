@@ -9,6 +9,7 @@
 //! What is committed to work stays; only free money can be claimed. Money is floored to its unit, the dust stays behind.
 
 use super::draft::{a_fifth, nothing};
+use crate::text::{Prose, exact_part};
 use crate::units::{Money, Ratio, Tick, Ticks};
 use crate::written::Length;
 use num_bigint::BigUint;
@@ -163,6 +164,49 @@ impl Exit {
     /// What of a claim is paid out before any shortage.
     pub fn after_penalty(&self, claim: Money) -> Money {
         Money(claim.0 - self.penalty.ceil_of(claim.0).min(claim.0))
+    }
+
+    /// When members may leave, in words; `time` says a length.
+    pub fn notice_provisions(&self, time: &dyn Fn(Ticks) -> String) -> Prose {
+        let not = if self.notice.retractable { "" } else { " not" };
+        let notice = match (self.fork, self.notice.length) {
+            (Some(ForkRight { above, window }), _) => Prose::of("members leave only by a joint departure")
+                .and(format!("it begins once members who paid in more than {} of the money have given notice", exact_part(above)))
+                .and(format!("until then a notice may{not} be taken back"))
+                .and(format!("others have {} to join, and then all of them leave", time(window)))
+                .and("no new request is taken in that time"),
+            (None, Ticks(0)) => Prose::of("a member may leave on the day of giving notice"),
+            (None, length) => Prose::of(format!("a member may leave {} after giving notice", time(length)))
+                .and(format!("a notice may{not} be taken back")),
+        };
+        let window = |Window { every, lasts }| format!("notice can be given only for {} once every {}", time(lasts), time(every));
+        notice
+            .and_if(self.lock_up.0 > 0, format!("nobody may give notice for {} from the start", time(self.lock_up)))
+            .and_any(self.window.map(window))
+            .and_if(self.bound_by_yes, "whoever has voted for a request may not give notice until it is decided")
+    }
+
+    /// What they take along, in words.
+    pub fn payment_provisions(&self) -> Prose {
+        let charged = match self.charged {
+            Charging::ProRata => "to all contributions in proportion",
+            Charging::OldestFirst => "to the oldest money first",
+            Charging::Earmarked => "first to money earmarked for the team, then to the members in the order of their list",
+            Charging::LeadFirst => "to the largest contributor first",
+        };
+        let takes = match self.takes {
+            Takes::Nothing => return Prose::of("those who leave take no money along"),
+            Takes::OwnUncommitted => Prose::of("those who leave take along what is left of their own contribution")
+                .and(format!("what is spent or committed is charged {charged}")),
+            Takes::ProRata => Prose::of("those who leave take along their share of the free money"),
+            Takes::Deposit => Prose::of("those who leave take along all that they have paid in"),
+        };
+        takes.and_if(self.penalty.num > 0, format!("they forfeit {} of that claim", exact_part(self.penalty))).and(
+            match self.paid {
+                PaidOut::Batch => "if the free money falls short, all who leave on the same day are cut in proportion",
+                PaidOut::FirstCome => "they are paid in the order of their notices, as long as the free money lasts",
+            },
+        )
     }
 }
 

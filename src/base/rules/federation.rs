@@ -2,6 +2,7 @@
 //! counted together; in proportion to seats, a house of representatives. By the square root every person behind the seats has the same
 //! chance to tip the vote (Penrose).
 
+use crate::text::exact_part;
 use crate::units::{Ratio, Weight};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -52,6 +53,20 @@ impl Federation {
     pub fn part(pot: Weight, own: Weight, group: Weight) -> Weight {
         let part = (u128::from(pot.0) * u128::from(own.0)).checked_div(u128::from(group.0));
         Weight(part.map_or(0, |part| u64::try_from(part).expect("a part is no more than the whole")))
+    }
+
+    /// In a sentence, of a body with these groups.
+    pub fn provision(&self, groups: &[String]) -> String {
+        let how = match self {
+            Federation::Equal => "each has as many as any other".to_owned(),
+            Federation::Proportional => "each has as many as it has seats".to_owned(),
+            Federation::SquareRoot => "each has the square root of its number of seats".to_owned(),
+            Federation::Shares(shares) => {
+                let shares = shares.iter().zip(groups).map(|(share, group)| format!("{} to {group}", exact_part(*share)));
+                shares.collect::<Vec<_>>().join(", ")
+            }
+        };
+        format!("votes go to these groups first, and then to their members: {how}")
     }
 }
 

@@ -2,8 +2,9 @@
 
 use super::conviction::CONTINUOUS;
 use super::weight::Basis;
-use super::{Article, Draft, Facts, Opening, Play, Resolve, Rule, Verdict, Weighting};
-use crate::units::Weight;
+use super::{Article, Draft, Facts, Opening, Play, Resolve, Rule, Tempo, Verdict, Weighting};
+use crate::text::Prose;
+use crate::units::{Ticks, Weight};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -56,6 +57,16 @@ impl Rule for Hat {
 
     fn article(&self, article: &Article) -> String {
         format!("{} must prefer it to what is in force", article.who)
+    }
+
+    fn provisions(&self, article: &Article) -> Prose {
+        Prose::of(format!("{} goes to {}{}", article.what, article.who, article.meeting))
+            .and("it passes as soon as it has more votes than the decision in force, and takes its place")
+            .and("whoever backs it stops backing the decision in force")
+    }
+
+    fn tempo(&self, _at_meeting: bool) -> Tempo {
+        Tempo::of([Tempo::AT_ONCE, None, None], None)
     }
 
     fn outcomes(&self) -> [&'static str; 3] {

@@ -2,7 +2,7 @@
 
 use super::quorum::{Gap, QuorumBase};
 use super::{Count, Side};
-use crate::text::part;
+use crate::text::{Prose, exact_part, part};
 use crate::units::{Ratio, Weight};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -84,5 +84,21 @@ impl Majority {
             Majority::AboveOfAll(share) => of_all(share, true),
             Majority::AtLeastOfAll(share) => of_all(share, false),
         }
+    }
+
+    /// What carries, in full.
+    pub fn provisions(&self) -> Prose {
+        let Bar { among, share, is_more, .. } = self.bar(&Count::default(), Side::default());
+        let votes = match among {
+            Some(QuorumBase::YesAndNo) if is_more && share == Ratio::HALF => {
+                return Prose::of("it passes with more votes for than against; a tie fails");
+            }
+            Some(QuorumBase::Cast) => "the votes cast, abstentions included,",
+            Some(_) => "the votes cast, abstentions aside,",
+            None => "all votes, cast or not,",
+        };
+        let bar = if is_more { "more than" } else { "at least" };
+        Prose::of(format!("it passes if {bar} {} of {votes} are in favour", exact_part(share)))
+            .and_if(!is_more && among.is_some(), "with no such votes it lapses")
     }
 }

@@ -62,7 +62,7 @@ pub use optimistic::Optimistic;
 pub use reputation::Reputation;
 pub use round::Round;
 pub use route::{Ending, Guard, Next, Route, Stage, Step};
-pub use rule::{Article, Asks, Enough, Mechanism, Opening, Play, Rule};
+pub use rule::{Article, Asks, Enough, Mechanism, Opening, Play, Rule, Tempo};
 pub use timelock::Timelock;
 pub use vote::Vote;
 pub use weight::{Holding, Weighting};

@@ -21,6 +21,16 @@ pub enum Test {
 impl Test {
     /// All of them, as the constitution asks.
     pub const ALL: [Test; 4] = [Test::Harms, Test::IsNew, Test::IsNotSafe, Test::LimitsOwnRole];
+
+    /// What the objector has to show, after `that`.
+    pub fn provision(self) -> &'static str {
+        match self {
+            Test::Harms => "the request does harm",
+            Test::IsNew => "the harm is new",
+            Test::IsNotSafe => "it is not safe to try",
+            Test::LimitsOwnRole => "it limits the objector's own role",
+        }
+    }
 }
 
 /// What is claimed of an objection.

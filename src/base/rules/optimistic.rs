@@ -1,8 +1,10 @@
 //! Optimistic review: silence passes.
 
 use super::weight::{Basis, Curve};
-use super::{Article, Asks, Draft, Electors, Enough, Facts, GroupFacts, Opening, Play, Resolve, Rule, Side, Verdict, Weighting};
-use crate::text::{count, part};
+use super::{
+    Article, Asks, Draft, Electors, Enough, Facts, GroupFacts, Opening, Play, Resolve, Rule, Side, Tempo, Verdict, Weighting,
+};
+use crate::text::{Prose, count, counted, exact_part, part};
 use crate::units::{Money, Ratio, Ticks, Weight};
 use crate::written::Length;
 use schemars::JsonSchema;
@@ -229,6 +231,32 @@ impl Rule for Optimistic {
     fn article(&self, article: &Article) -> String {
         let bond = if self.bond > Money(0) { format!(", which takes {}", (article.money)(self.bond)) } else { String::new() };
         format!("{} have {} to object{bond}", article.who, (article.time)(self.window))
+    }
+
+    fn provisions(&self, article: &Article) -> Prose {
+        let Article { what, who, meeting, time, votes, .. } = article;
+        let tier = |tier: &GroupTier| {
+            let each = if tier.count == 1 { "objects with" } else { "object, each with" };
+            format!("{} {each} at least {} of its own votes", counted(tier.count, "group"), exact_part(tier.each))
+        };
+        let enough = match &self.objections {
+            Objections::Seats(1) if article.seats == 1 => "there is an objection".to_owned(),
+            Objections::Seats(1) => "one of them objects".to_owned(),
+            Objections::Seats(seats) => format!("{} of them object", count(*seats)),
+            Objections::Weight(share) => format!("members with at least {} of all votes object", exact_part(*share)),
+            Objections::WeightAbove(share) => format!("members with more than {} of all votes object", exact_part(*share)),
+            Objections::Votes(weight) => format!("members with at least {} between them object", votes(*weight)),
+            Objections::Groups(tiers) => tiers.iter().map(tier).collect::<Vec<_>>().join(", or "),
+        };
+        Prose::of(format!("{what} goes to {who} for {}", time(self.window)))
+            .and(format!("it passes unless {enough}"))
+            .and_if(!meeting.is_empty(), format!("objections can be raised only{meeting}"))
+            .and_if(self.bites == Bites::AtEnd, "objections are counted only when the time is up")
+    }
+
+    fn tempo(&self, _at_meeting: bool) -> Tempo {
+        let window = Some(self.window);
+        Tempo::of([window, if self.bites == Bites::AtOnce { Tempo::AT_ONCE } else { window }, None], window)
     }
 
     fn outcomes(&self) -> [&'static str; 3] {

@@ -6,7 +6,7 @@
 use super::turnout::Dynamic;
 use super::wide::Wide;
 use super::{Facts, Side};
-use crate::text::part;
+use crate::text::{Prose, exact_part, part};
 use crate::units::{Ratio, Weight};
 use crate::written::Factor;
 use schemars::JsonSchema;
@@ -177,6 +177,39 @@ impl Quorum {
                     max.is_reached_by(part, whole) || reaches_growth(min, slope.0, against, part, whole)
                 }
             }
+        }
+    }
+
+    /// What it takes, in full; `votes` says a weight.
+    pub fn provisions(&self, rounding: Rounding, votes: &dyn Fn(Weight) -> String) -> Prose {
+        let are = match self.counted() {
+            QuorumBase::Cast => "are cast, abstentions included",
+            QuorumBase::Yes => "are in favour",
+            QuorumBase::YesAndAbstain => "are in favour or abstain",
+            QuorumBase::YesAndNo => "are cast for or against it",
+            QuorumBase::No => "are against it",
+        };
+        let least = |amount: String| Prose::of(format!("it lapses unless at least {amount} {are}"));
+        let of_all = |share| least(format!("{} of all votes", exact_part(share)));
+        let rounded = |way: &str| format!("that number is rounded {way} to a whole vote");
+        match *self {
+            Quorum::None => Prose::of("no least number of votes is needed"),
+            Quorum::Participation(share)
+            | Quorum::For(share)
+            | Quorum::ForAndAbstain(share)
+            | Quorum::ForAndAgainst(share)
+            | Quorum::Against(share) => of_all(share)
+                .and_if(rounding == Rounding::Floor, rounded("down"))
+                .and_if(rounding == Rounding::Ceil, rounded("up")),
+            Quorum::ForWeight(weight) | Quorum::ParticipationWeight(weight) => least(votes(weight)),
+            Quorum::SquareRoot(factor) => Prose::of("it lapses unless enough members vote")
+                .and(format!("that takes the square root of their number, multiplied by {factor}")),
+            Quorum::FollowsTurnout { min, max } => of_all(min)
+                .and(format!("that share rises evenly with the usual turnout, to {} where all usually vote", exact_part(max)))
+                .and("the usual turnout begins at half, and each vote moves it a fifth of the way to its own"),
+            Quorum::GrowsWithOpposition { min, max, slope } => of_all(min)
+                .and(format!("each vote against raises that number by {slope}, up to {} of all votes", exact_part(max)))
+                .and_if(rounding == Rounding::Floor, rounded("down")),
         }
     }
 }

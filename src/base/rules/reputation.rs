@@ -1,5 +1,6 @@
 //! Reputation: points for work that was delivered, which fade unless more is.
 
+use crate::text::{Prose, exact_part};
 use crate::units::{Money, Ratio, Ticks, Weight};
 use crate::written::Length;
 use schemars::JsonSchema;
@@ -57,6 +58,18 @@ impl Reputation {
     /// What is left after one loss; what is lost is rounded up, so that everything fades in the end.
     pub fn faded(&self, points: Weight) -> Weight {
         Weight(points.0 - self.fades.ceil_of(points.0).min(points.0))
+    }
+
+    /// In words, with the `reference` cost; `time` says a length.
+    pub fn provisions(&self, reference: &str, time: &dyn Fn(Ticks) -> String) -> Prose {
+        let points = |points: Weight| format!("{} point{}", points.votes(), if points == Weight::ONE { "" } else { "s" });
+        Prose::of(format!("everybody starts with {} of reputation", points(self.start)))
+            .and(format!("finished work earns {} for every {reference} that it cost", points(self.per_work)))
+            .and(match self.earned_by {
+                Earner::Proposer => "the points go to its proposer",
+                Earner::Cell => "the points go to the members of the team alike",
+            })
+            .and_if(self.fades.num > 0, format!("every {} everybody loses {} of them", time(self.every), exact_part(self.fades)))
     }
 }
 

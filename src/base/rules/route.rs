@@ -144,6 +144,15 @@ impl Ending {
 }
 
 impl Stage {
+    /// The body that judges objections, where the members of `own` brought the question forward; `None` where nobody does.
+    pub fn judges(&self, own: BodyId) -> Option<BodyId> {
+        match self.judge {
+            Judge::Nobody => None,
+            Judge::OtherMembers => self.decider.body(own),
+            Judge::Body(body) => Some(body),
+        }
+    }
+
     /// How the stage ends on these facts; `None` while it is open.
     pub fn ending(&self, facts: &Facts) -> Option<Ending> {
         match self.mechanism.verdict(facts) {

@@ -9,6 +9,7 @@ use super::optimistic::{Ground, GroupTier};
 use super::quorum::Gap;
 use super::route::Ending;
 use super::{Count, Draft, Electors, Facts, Memory, Verdict, Weighting};
+use crate::text::Prose;
 use crate::units::{Money, Ratio, Tick, Ticks, Weight};
 
 /// What a rule asks of the members of its body.
@@ -40,6 +41,8 @@ pub struct Opening<'w> {
 
 /// A rule in a constitution, in words.
 pub struct Article<'w> {
+    /// What comes before them, as the subject of a sentence: `a request above €2,000`.
+    pub what: &'w str,
     /// Who decides: `the six stakeholders`.
     pub who: &'w str,
     /// ` at a weekly meeting`, or nothing.
@@ -56,6 +59,38 @@ pub struct Article<'w> {
     pub time: &'w dyn Fn(Ticks) -> String,
     /// An amount: `€2,000`.
     pub money: &'w dyn Fn(Money) -> String,
+    /// A weight: `400 votes`.
+    pub votes: &'w dyn Fn(Weight) -> String,
+}
+
+/// How soon and how late a rule has its word, from the opening of its stage.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Tempo {
+    /// The least time until it passes, blocks and lapses; `None` for what it never does.
+    pub soonest: [Option<Ticks>; 3],
+    /// When it ends whatever members do, the judging of objections aside; `None` where it waits for them.
+    pub deadline: Option<Ticks>,
+    /// Whether the meeting that deals with a question settles it.
+    pub is_settled_by_meeting: bool,
+    /// How often it may begin again, and after what pause.
+    pub appeals: (u8, Ticks),
+    /// What makes it last longer than all that, after `unless`.
+    pub unless: Option<&'static str>,
+}
+
+impl Tempo {
+    /// As soon as members have spoken.
+    pub const AT_ONCE: Option<Ticks> = Some(Ticks(0));
+
+    /// Of a rule to which meetings do not matter.
+    pub fn of(soonest: [Option<Ticks>; 3], deadline: Option<Ticks>) -> Tempo {
+        Tempo { soonest, deadline, is_settled_by_meeting: false, appeals: (0, Ticks(0)), unless: None }
+    }
+
+    /// Of one that may end in any way as soon as members have spoken, as they all have at a meeting.
+    pub fn of_members(at_meeting: bool, deadline: Option<Ticks>) -> Tempo {
+        Tempo { is_settled_by_meeting: at_meeting, ..Tempo::of([Tempo::AT_ONCE; 3], deadline) }
+    }
 }
 
 /// How a share of seats becomes a number of them.
@@ -212,6 +247,15 @@ pub trait Rule {
 
     /// What it asks of whom, for somebody who votes on the constitution: `the six stakeholders have 3 days to object`.
     fn article(&self, article: &Article) -> String;
+
+    /// The same in full, for those who adopt it: where a request goes, when it passes, when it lapses. Every setting shows, but for
+    /// those that are told alike of all rules: [`Rule::weighting`], [`Rule::grounds`], [`Rule::tests`], [`Rule::bond`] and the judges.
+    fn provisions(&self, article: &Article) -> Prose;
+
+    /// How soon and how late it ends, where members speak at meetings only or on any day.
+    fn tempo(&self, at_meeting: bool) -> Tempo {
+        Tempo::of_members(at_meeting, self.longest_clock())
+    }
 
     /// What it takes to block, at the end of such a sentence: `if two do`. `None` where the article says it.
     fn blocked_if(&self, _article: &Article) -> Option<String> {

@@ -1,7 +1,8 @@
 //! A delay between a decision and its effect: fixed, or longer for as long as a protest lasts, and lost if too many leave meanwhile.
 
 use super::weight::Basis;
-use super::{Article, Asks, Draft, Facts, Opening, Play, Resolve, Rule, Verdict, Weighting};
+use super::{Article, Asks, Draft, Facts, Opening, Play, Resolve, Rule, Tempo, Verdict, Weighting};
+use crate::text::{Prose, exact_part};
 use crate::units::{Ratio, Ticks};
 use crate::written::Length;
 use schemars::JsonSchema;
@@ -105,6 +106,24 @@ impl Rule for Timelock {
         let protest = if self.held_by_protest { ", or longer while members protest" } else { "" };
         let retains = if self.retains.is_some() { "; it lapses if too many leave" } else { "" };
         format!("it waits {} before money moves{protest}{retains}", (article.time)(self.delay))
+    }
+
+    fn provisions(&self, article: &Article) -> Prose {
+        let Article { what, who, time, .. } = article;
+        let retains = |retains: &Retains| {
+            let share = exact_part(retains.share);
+            Prose::of(format!("it lapses if so many leave {who} meanwhile that less than {share} of the votes remain"))
+                .then(self.weighting().provisions())
+        };
+        Prose::of(format!("{what} waits {}", time(self.delay)))
+            .and_if(self.held_by_protest, "it waits longer while a protest or a joint departure holds decisions back")
+            .then(self.retains.as_ref().map(retains))
+    }
+
+    fn tempo(&self, _at_meeting: bool) -> Tempo {
+        let delay = Some(self.delay);
+        let unless = self.held_by_protest.then_some("a protest or a joint departure holds it back");
+        Tempo { unless, ..Tempo::of([delay, None, self.retains.as_ref().and(delay)], delay) }
     }
 
     fn outcomes(&self) -> [&'static str; 3] {

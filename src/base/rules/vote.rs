@@ -11,8 +11,10 @@ use super::delegation::liquid::Passing;
 use super::majority::Majority;
 use super::quorum::{Gap, PERVERSE, Quorum, QuorumBase, Rounding};
 use super::weight::{Basis, Curve};
-use super::{Article, Count, Draft, Electors, Enough, Facts, Memory, Opening, Play, Resolve, Rule, Side, Verdict, Weighting};
-use crate::text::part;
+use super::{
+    Article, Count, Draft, Electors, Enough, Facts, Memory, Opening, Play, Resolve, Rule, Side, Tempo, Verdict, Weighting,
+};
+use crate::text::{Prose, exact_part, part};
 use crate::units::{Ratio, Ticks, Weight};
 use crate::written::Length;
 use schemars::JsonSchema;
@@ -302,6 +304,26 @@ impl Rule for Vote {
     fn article(&self, article: &Article) -> String {
         let period = self.period.map_or_else(|| article.meeting.to_owned(), |period| format!(" for {}", (article.time)(period)));
         format!("{} vote{}{period}{}", article.who, article.on, self.needs())
+    }
+
+    fn provisions(&self, article: &Article) -> Prose {
+        let Article { what, who, meeting, time, .. } = article;
+        let within = if meeting.is_empty() { "for" } else { "within" };
+        let period = self.period.map_or_else(String::new, |period| format!(" {within} {}", time(period)));
+        Prose::of(format!("{what} goes to a vote of {who}{meeting}{period}"))
+            .then(self.majority.provisions())
+            .and_any(self.approval.map(|share| format!("besides, at least {} of all votes must be in favour", exact_part(share))))
+            .then(self.quorum.provisions(self.rounding, article.votes))
+            .and_any(self.early.provision())
+            .and_any(self.late.provision(time))
+            .and_if(self.asks_again(), "a ballot may be changed until the vote ends")
+            .then(self.delegation.map(|passing| passing.provisions()))
+    }
+
+    fn tempo(&self, at_meeting: bool) -> Tempo {
+        let is_early = [self.early != Early::Never, self.early == Early::Decided, false];
+        let soonest = is_early.map(|is_early| if is_early || at_meeting { Tempo::AT_ONCE } else { self.period });
+        Tempo { soonest, ..Tempo::of_members(at_meeting, self.longest_clock()) }
     }
 
     fn outcomes(&self) -> [&'static str; 3] {

@@ -8,6 +8,7 @@
 //! ```
 
 use super::wide::Wide;
+use crate::text::{Prose, exact_part};
 use crate::units::{Ratio, Weight};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -218,6 +219,26 @@ impl Weighting {
             Some(cap) => uncapped.min(Weight(cap.floor_of(total.0))),
             None => uncapped,
         }
+    }
+
+    /// In words; none for one vote a seat.
+    pub fn provisions(&self) -> Prose {
+        let basis = match self.basis {
+            Basis::PerSeat => None,
+            Basis::Contribution => Some("members have one vote for each unit of money pledged".to_owned()),
+            Basis::Tokens => Some("members have one vote for each token".to_owned()),
+            Basis::Reputation => Some("members have one vote for each point of reputation".to_owned()),
+            Basis::Mixed(mix) => {
+                let parts = mix.parts().into_iter().zip(["equally", "by money pledged", "by tokens", "by reputation"]);
+                let parts = parts.filter(|(part, _)| part.num > 0).map(|(part, how)| format!("{} {how}", exact_part(part)));
+                Some(format!("the votes are shared out among the members: {}", parts.collect::<Vec<_>>().join(", ")))
+            }
+        };
+        let cap = |cap| format!("what one member holds beyond {} of all votes counts for nobody", exact_part(cap));
+        Prose::default()
+            .and_any(basis)
+            .and_if(!self.curve.is_linear(), "only the square root of a member's votes counts")
+            .and_any(self.cap.map(cap))
     }
 }
 

@@ -31,6 +31,7 @@ mod write;
 mod longest;
 mod organisation;
 mod outlook;
+mod timing;
 
 pub use demand::{Demand, MOST_MEMORY, MOST_RUNS, MOST_TICKS};
 pub use file::adversary::{AdversaryFile, InsidersFile};
@@ -48,6 +49,7 @@ pub use quantity::{Scale, all_shown, number, quantity, shown, thousands_apart};
 pub use resolve::rounded_down;
 pub use schema::json_schema;
 pub use set::{NONE, UNCHANGED};
+pub use timing::Timing;
 
 pub use demand::{in_bytes, overflows};
 pub use document::{Document, Node, entries};

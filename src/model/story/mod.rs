@@ -12,6 +12,7 @@
 //! `trace` and the comparison of rule sets tell stories, so neither can own them.
 
 pub mod control;
+pub mod constitution;
 mod ending;
 mod facts;
 mod moment;

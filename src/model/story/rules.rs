@@ -46,18 +46,26 @@ pub fn admission(scenario: &Scenario) -> Option<String> {
 pub fn members(scenario: &Scenario, body: BodyId) -> String {
     let body = &scenario.bodies[body.idx()];
     let n = body.members(&scenario.groups);
-    let name = scenario.called(&body.name);
-    let words = |n: u32| if n < 1000 { count(n) } else { crate::scenario::thousands_apart(&n.to_string(), ',') };
-    let all = match n {
-        1 => format!("the {name}"),
-        n if name.ends_with('s') => format!("the {} {name}", words(n)),
-        n => format!("the {name} of {}", words(n)),
-    };
+    let all = so_many(&scenario.called(&body.name), n);
     match (body.drawn, &body.elected) {
-        (Some(drawn), _) => format!("{} drawn from {all}", words(drawn.min(n))),
-        (None, Some(elected)) => format!("{} elected from {all}", words(elected.seats.min(n))),
+        (Some(drawn), _) => format!("{} drawn from {all}", heads(drawn.min(n))),
+        (None, Some(elected)) => format!("{} elected from {all}", heads(elected.seats.min(n))),
         (None, None) => all,
     }
+}
+
+/// `the treasurer`, `the six stakeholders`, `the core team of four`.
+pub(super) fn so_many(name: &str, n: u32) -> String {
+    match n {
+        1 => format!("the {name}"),
+        n if name.ends_with('s') => format!("the {} {name}", heads(n)),
+        n => format!("the {name} of {}", heads(n)),
+    }
+}
+
+/// `six`, `2,001`.
+pub(super) fn heads(n: u32) -> String {
+    if n < 1000 { count(n) } else { crate::scenario::thousands_apart(&n.to_string(), ',') }
 }
 
 fn amount(scenario: &Scenario, amount: Money) -> String {
@@ -133,7 +141,18 @@ fn article(scenario: &Scenario, stage: &Stage, who: &str, on: &str) -> (String, 
     let meeting = meets.map_or_else(String::new, |meets| format!(" at {}", meeting(scenario, meets, stage.decider)));
     let (is_own_cell, is_final) = (stage.decider == Decider::OwnCell, stage.on_block == Next::Reject);
     let seats = body.map_or(0, |body| scenario.bodies[body.idx()].members(&scenario.groups));
-    let article = Article { who, meeting: &meeting, on, is_own_cell, is_final, seats, time: &time, money: &money };
+    let article = Article {
+        what: "it",
+        votes: &|_| String::new(),
+        who,
+        meeting: &meeting,
+        on,
+        is_own_cell,
+        is_final,
+        seats,
+        time: &time,
+        money: &money,
+    };
     (stage.mechanism.article(&article), stage.mechanism.blocked_if(&article))
 }
 

@@ -1,5 +1,6 @@
 //! Liquid democracy: votes pass on from delegate to delegate until somebody votes.
 
+use crate::text::{Prose, counted, exact_part};
 use crate::units::{Ratio, Weight};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -67,6 +68,20 @@ impl Passing {
     pub fn carried(&self, own: Weight, inherited: Weight, electorate: Weight) -> Weight {
         let whole = own + inherited;
         self.cap.map_or(whole, |cap| whole.min(own.max(Weight(cap.floor_of(electorate.0)))))
+    }
+
+    /// In words.
+    pub fn provisions(&self) -> Prose {
+        let onward = match self.hops {
+            None => "a delegate may pass it on, but a vote that goes round in a circle is lost".to_owned(),
+            Some(1) => "a delegate may not pass it on".to_owned(),
+            Some(hops) => format!("it may pass through at most {}", counted(hops, "delegate")),
+        };
+        let fades = format!("it keeps {} of its weight each time it changes hands", exact_part(self.keeps));
+        Prose::of("a member who does not vote may leave the vote to a delegate")
+            .and(onward)
+            .and_if(self.keeps.num != self.keeps.den, fades)
+            .and_any(self.cap.map(|cap| format!("delegation lifts nobody above {} of all votes", exact_part(cap))))
     }
 }
 

@@ -14,7 +14,8 @@
 
 use super::bonds::{self, Answer};
 use crate::rules::draft::nothing;
-use crate::rules::{Article, Draft, Facts, Opening, Play, Resolve, Rule, Verdict};
+use crate::rules::{Article, Draft, Facts, Opening, Play, Resolve, Rule, Tempo, Verdict};
+use crate::text::{Prose, exact_part};
 use crate::units::{Money, Ratio, Ticks};
 use crate::written::Length;
 use schemars::JsonSchema;
@@ -166,6 +167,36 @@ impl Rule for Dispute {
     fn article(&self, article: &Article) -> String {
         let (bond, window) = ((article.money)(self.bond), (article.time)(self.window));
         format!("it passes unless one of {} stakes {bond} against it within {window}", article.who)
+    }
+
+    fn provisions(&self, article: &Article) -> Prose {
+        let Article { what, who, meeting, time, money, .. } = article;
+        let (window, fee) = (time(self.window), exact_part(self.fee));
+        let claim = Prose::of(format!("{what} goes to {who} for {window}"))
+            .and(format!("its proposer must stake {} on it, or it lapses", money(self.bond)));
+        let (answers, stakes) = match self.answers {
+            Answers::Once => (
+                claim.and(format!("it passes unless a member disputes the claim{meeting} by staking as much")),
+                "the loser's stake",
+            ),
+            Answers::Doubling => (
+                claim
+                    .and(format!("a member may dispute the claim{meeting} by staking twice as much"))
+                    .and("each side may answer by doubling the stake again")
+                    .and(format!("the side whose stake goes unanswered for {window} prevails")),
+                "every stake but the last",
+            ),
+        };
+        answers
+            .and("the stakes go to the side that wins in the end")
+            .and_if(self.fee.num > 0, format!("a fee of {fee} of {stakes} is kept"))
+    }
+
+    fn tempo(&self, _at_meeting: bool) -> Tempo {
+        let (window, is_once) = (Some(self.window), self.answers == Answers::Once);
+        let soonest = [window, if is_once { Tempo::AT_ONCE } else { window }, Tempo::AT_ONCE];
+        let unless = (!is_once).then_some("the stakes outgrow what anybody has today");
+        Tempo { unless, ..Tempo::of(soonest, self.longest_clock()) }
     }
 
     fn outcomes(&self) -> [&'static str; 3] {

@@ -10,6 +10,9 @@
 
 pub mod machine;
 
+use crate::text::{Prose, exact_part};
+use crate::units::Ratio;
+
 /// One whole of support.
 pub const WHOLE: u64 = 1_000_000_000_000_000_000;
 
@@ -67,5 +70,21 @@ impl Config {
     /// As [`Config::timelock`]. An older document has it grow with the square.
     pub fn withdraw_delay(&self, round: u64) -> u64 {
         self.withdraw_min.saturating_add(self.withdraw_growth.saturating_mul(round)).min(self.withdraw_max)
+    }
+
+    /// In words, with how long a `rage_quit` takes; `time` says a length.
+    pub fn provisions(&self, rage_quit: u64, time: &dyn Fn(u64) -> String) -> Prose {
+        // A share such as a third has lost its last digits here.
+        let seal = |support: u64| Ratio::new(support / (WHOLE / 1_000_000), 1_000_000).map(exact_part).unwrap_or_default();
+        let (first, second) = (seal(self.first_seal), seal(self.second_seal));
+        let [least, growth, most] = [self.withdraw_min, self.withdraw_growth, self.withdraw_max].map(time);
+        Prose::of(format!("a protest by {first} of all votes holds decisions back for {}", time(self.min_duration)))
+            .and(format!("that time grows evenly with the protest, to {} at {second}", time(self.max_duration)))
+            .and_if(self.min_active > 0, format!("once begun, a protest lasts at least {}", time(self.min_active)))
+            .and(format!("if {second} still protest by then, they leave, and decisions wait {} more", time(rage_quit)))
+            .and(format!("they wait {least} for their money, plus {growth} for each such departure in a row, but {most} at most"))
+            .and(format!("a smaller protest ends {} after its time is up, unless it grows again", time(self.deactivation)))
+            .and(format!("requests from before the protest then have {} to go ahead", time(self.cooldown)))
+            .and("no new request is taken in these last two periods")
     }
 }

@@ -10,8 +10,8 @@ pub mod equal_shares;
 pub mod matching;
 
 use super::weight::{Basis, Curve};
-use super::{Article, Count, Draft, Facts, Opening, Play, Resolve, Rule, Verdict, Weighting};
-use crate::text::part;
+use super::{Article, Count, Draft, Facts, Opening, Play, Resolve, Rule, Tempo, Verdict, Weighting};
+use crate::text::{Prose, exact_part, part};
 use crate::theory::quadratic_funding::Matching;
 use crate::units::{Money, Ratio, Tick, Ticks, Weight};
 use crate::written::{Factor, Length};
@@ -112,6 +112,28 @@ impl Sharing {
             Sharing::EqualShares | Sharing::Quadratic { .. } | Sharing::Pairwise { .. } => true,
         }
     }
+
+    fn provisions(self, money: &dyn Fn(Money) -> String) -> Prose {
+        let first = |best: &str| format!("{best} pass first, as far as the money goes; a tie goes to the older");
+        let matching = |gives: Factor| {
+            Prose::of(format!("on top of that, members direct gifts from the common money, {gives} for each vote that they have"))
+                .and("a member's gift goes in equal parts to the requests that the member approves")
+                .and("the round tops up a request's gifts to the square of the sum of their square roots")
+                .and("if its money falls short, all top-ups are cut in proportion")
+        };
+        match self {
+            Sharing::Greedy => Prose::of(first("those with the most votes in favour")),
+            Sharing::EqualShares => Prose::of("the money is divided, by their votes, among the members who approve any request")
+                .and("a request passes if its supporters can pay for it together out of their parts")
+                .and("the one that spreads its cost most thinly comes first; a tie goes to the older"),
+            Sharing::BestScores { least } => Prose::of("a vote in favour scores a point, and an abstention half a point")
+                .and(format!("a request needs at least {} of the points that its ballots could give", exact_part(least)))
+                .and(first("those with the best average")),
+            Sharing::Quadratic { gives } => matching(gives),
+            Sharing::Pairwise { gives, bound } => matching(gives)
+                .and(format!("the more two members give alike, the less they are topped up: by twice {} at most", money(bound))),
+        }
+    }
 }
 
 /// A proposal in a round.
@@ -164,6 +186,11 @@ pub(super) const TOGETHER: &str = "it is decided together with others";
 pub(super) fn end_of(every: Ticks, opened: Tick) -> Tick {
     let every = every.0.max(1);
     (opened.0 / every + 1).checked_mul(every).map_or(Tick::NEVER, Tick)
+}
+
+/// What comes on the last day of a round is decided the next morning. Nobody blocks it.
+pub(super) fn tempo(every: Ticks) -> Tempo {
+    Tempo::of([Some(Ticks(1)), None, Some(Ticks(1))], Some(every))
 }
 
 /// What a round has said of a proposal; nothing before it ends.
@@ -236,6 +263,18 @@ impl Rule for Round {
 
     fn lapses_as(&self) -> &'static str {
         "others are chosen"
+    }
+
+    fn provisions(&self, article: &Article) -> Prose {
+        let Article { what, who, meeting, time, money, .. } = article;
+        Prose::of(format!("{what} goes to {who}{meeting}"))
+            .and(format!("every {} they share out up to {} among the requests that wait", time(self.every), money(self.budget)))
+            .then(self.by.provisions(money))
+            .and("a request gets all that it asks for, or it lapses")
+    }
+
+    fn tempo(&self, _at_meeting: bool) -> Tempo {
+        tempo(self.every)
     }
 
     fn outcomes(&self) -> [&'static str; 3] {

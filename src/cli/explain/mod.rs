@@ -1,0 +1,70 @@
+//! `folkmoot explain`: a rule set read back in plain words, or what changes from one to another. Nothing is run.
+
+mod text;
+
+use super::scenario::{Edit, edit, load};
+use super::{Failure, Output};
+use crate::folder::MANIFEST;
+use crate::scenario::Scenario;
+use crate::story::constitution::{Chapter, chapters};
+use serde::Serialize;
+use std::path::PathBuf;
+use std::process::ExitCode;
+
+const EXAMPLES: &str = "\
+Examples:
+  folkmoot explain partnership.toml                        the rules, how long they take, who can carry and stop
+  folkmoot explain partnership.toml board_approval.toml    what changes, who gains and who loses
+  folkmoot explain partnership.toml --markdown > rules.md  numbered articles to adopt
+  folkmoot explain partnership.toml --out rules            all of it in a folder";
+
+/// Read a rule set back in plain words, or say what another one changes
+#[derive(clap::Args)]
+#[command(after_help = EXAMPLES)]
+pub struct Args {
+    /// The scenario file
+    scenario: PathBuf,
+    /// Another one: say what changes from the first to this
+    other: Option<PathBuf>,
+    /// Change the scenario at a dotted path, of two the second; may be given more than once
+    #[arg(long = "set", value_name = "PATH=VALUE", value_parser = edit)]
+    sets: Vec<Edit>,
+    /// Print numbered articles that an organisation can adopt
+    #[arg(long, conflicts_with_all = ["other", "json"])]
+    markdown: bool,
+    /// Also write the texts into this folder
+    #[arg(long, value_name = "DIR")]
+    out: Option<PathBuf>,
+    /// Print one JSON object: {name, chapters, prospects}, of two {before, after, changes, shifts}, or {error: {place, found, expected, hint}}
+    #[arg(long)]
+    pub json: bool,
+}
+
+/// One rule set, read back.
+#[derive(Serialize)]
+struct Explanation<'s> {
+    name: &'s str,
+    chapters: Vec<Chapter>,
+}
+
+/// Does what the arguments say.
+pub fn run(args: &Args) -> Result<ExitCode, Failure> {
+    if let Some(folder) = args.out.as_ref().filter(|folder| folder.join(MANIFEST).exists()) {
+        let found = format!("the results in `{}`", folder.display());
+        return Err(Failure::wrong("--out", &found, "a folder for the texts alone", "name another folder"));
+    }
+    let scenario = load(args.other.as_ref().unwrap_or(&args.scenario), &args.sets)?;
+    let output = of_one(args, &scenario);
+    match &args.out {
+        Some(folder) => output.deliver(folder, folder),
+        None => output.print(),
+    }
+}
+
+fn of_one<'s>(args: &Args, scenario: &'s Scenario) -> Output<'s> {
+    let explanation = Explanation { name: &scenario.name, chapters: chapters(scenario) };
+    let (plain, articles) = (text::plain(scenario, &explanation), text::markdown(scenario, &explanation.chapters));
+    Output::of(args.json, || if args.markdown { articles.clone() } else { plain.clone() }, || &explanation)
+        .file("explanation.txt", plain.into_bytes())
+        .file("constitution.md", articles.into_bytes())
+}

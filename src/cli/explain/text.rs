@@ -1,0 +1,58 @@
+//! The constitution set for a terminal, and as Markdown.
+
+use super::Explanation;
+use crate::cli::telling::wrapped_after;
+use crate::scenario::Scenario;
+use crate::story::constitution::Chapter;
+use crate::text::{capital, visible, width};
+
+/// Every chapter, and after each kind of decision what follows from its rules.
+pub fn plain(scenario: &Scenario, explanation: &Explanation) -> String {
+    let mut text = hanging("", &title(scenario));
+    for chapter in &explanation.chapters {
+        text += &format!("\n{}", hanging("", &chapter.title));
+        text += &hanging("  ", &chapter.preamble.text());
+        for (number, clause) in (1..).zip(&chapter.clauses) {
+            let mark = if chapter.kind.is_some() { format!("  {number}. ") } else { "  - ".to_owned() };
+            text += &hanging(&mark, &clause.sentences.text());
+        }
+    }
+    text
+}
+
+/// The law alone, in numbered articles. A paragraph is one line, for whatever sets it.
+pub fn markdown(scenario: &Scenario, chapters: &[Chapter]) -> String {
+    let mut text = format!("# Rules of decision: {}\n", literal(&title(scenario)));
+    for (number, chapter) in (1..).zip(chapters) {
+        text += &format!("\n## Article {number}. {}\n", literal(&chapter.title));
+        if !chapter.preamble.0.is_empty() {
+            let steps = if chapter.clauses.len() > 1 { " The steps are these:" } else { "" };
+            text += &format!("\n{}{steps}\n", literal(&chapter.preamble.text()));
+        }
+        for (number, clause) in (1..).zip(&chapter.clauses) {
+            text += &format!("\n{number}. {}\n", literal(&clause.sentences.text()));
+        }
+    }
+    text
+}
+
+/// What people call the rule set.
+pub fn title(scenario: &Scenario) -> String {
+    if scenario.title.is_empty() { capital(&scenario.name.replace('_', " ")) } else { scenario.title.clone() }
+}
+
+/// A paragraph that hangs from a mark; nothing for an empty one. No line ends between a number and its `%`.
+pub fn hanging(mark: &str, paragraph: &str) -> String {
+    if paragraph.is_empty() {
+        return String::new();
+    }
+    wrapped_after(mark, &visible(paragraph).replace(" %", "\u{a0}%"), &" ".repeat(width(mark))).replace("\u{a0}%", " %")
+}
+
+/// Text in which no name is taken for markup.
+fn literal(text: &str) -> String {
+    visible(text)
+        .chars()
+        .flat_map(|letter| "\\`*_[]<>&#~$".contains(letter).then_some('\\').into_iter().chain([letter]))
+        .collect()
+}

@@ -1,0 +1,115 @@
+//! The whole rule set as a text that an organisation can adopt: who there is, how each kind of decision is taken, how members leave.
+//!
+//! Every setting of the law shows in it, as the engine applies it, and nothing of how people behave. What a rule says stands in the rule's
+//! own file; here are the names, the order, and what all stages have in common.
+
+mod people;
+mod steps;
+
+use crate::scenario::{Length, Scenario, thousands_apart};
+use folkmoot_base::text::{Prose, capital};
+use folkmoot_base::units::{BodyId, KindId, Money, Ticks, Weight};
+use serde::Serialize;
+
+/// One numbered part of the text.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct Chapter {
+    /// Its heading.
+    pub title: String,
+    /// The kind of decision that it is about, by its name in the file; its clauses are then the stages of the route.
+    pub kind: Option<String>,
+    /// What stands before the clauses.
+    pub preamble: Prose,
+    /// Numbered from 1.
+    pub clauses: Vec<Clause>,
+}
+
+/// One paragraph.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct Clause {
+    /// What it is about, unique in its chapter: a group, body or stage by its name in the file, or a word.
+    pub subject: String,
+    /// What it says.
+    pub sentences: Prose,
+}
+
+/// The text, in order.
+pub fn chapters(scenario: &Scenario) -> Vec<Chapter> {
+    let clerk = Clerk { scenario };
+    let exit = &scenario.organisation.exit;
+    let time = |length| clerk.time(length);
+    let reference = clerk.major(scenario.value.size_one());
+    let reputation = scenario.organisation.reputation.map(|rule| ("points", rule.provisions(&reference, &time)));
+    let mut chapters = vec![clerk.members(), clerk.bodies(), clerk.procedure()];
+    chapters.extend((0..scenario.kinds.len()).map(|kind| clerk.decisions(KindId::at(kind))));
+    chapters.push(Chapter::of("Reputation", reputation));
+    chapters.push(Chapter::of("Protest", clerk.protest().map(|protest| ("protest", protest))));
+    chapters.push(Chapter::of("Leaving", [("notice", exit.notice_provisions(&time)), ("payment", exit.payment_provisions())]));
+    chapters.retain(|chapter| chapter.kind.is_some() || !chapter.clauses.is_empty());
+    chapters
+}
+
+impl Chapter {
+    fn of<'s>(title: &str, clauses: impl IntoIterator<Item = (&'s str, Prose)>) -> Chapter {
+        let clauses = clauses.into_iter().filter(|(_, sentences)| !sentences.0.is_empty());
+        let clauses = clauses.map(|(subject, sentences)| Clause { subject: subject.to_owned(), sentences }).collect();
+        Chapter { title: capital(title), kind: None, preamble: Prose::default(), clauses }
+    }
+}
+
+/// The names and units of one organisation. Nothing is rounded: the text binds.
+struct Clerk<'s> {
+    scenario: &'s Scenario,
+}
+
+impl Clerk<'_> {
+    fn protest(&self) -> Option<Prose> {
+        let protest = self.scenario.organisation.protest?;
+        let time = |length: u64| self.time(Ticks(u32::try_from(length).unwrap_or(u32::MAX)));
+        let who = Prose::of(format!("{} may protest", self.any_of(protest.body))).then(protest.weighting.provisions());
+        let rule = who.then(protest.config.provisions(protest.rage_quit.0.into(), &time));
+        Some(rule.and("a request is held back only at a step that says so"))
+    }
+
+    /// `stakeholders`, `research team`.
+    fn name(&self, body: BodyId) -> String {
+        let Scenario { cells, bodies, .. } = self.scenario;
+        let cell = cells.iter().find(|cell| cell.body == body);
+        cell.map_or_else(|| self.scenario.called(&bodies[body.idx()].name), |cell| self.scenario.people(cell.group.idx()))
+    }
+
+    fn the(&self, body: BodyId) -> String {
+        format!("the {}", self.name(body))
+    }
+
+    fn any_of(&self, body: BodyId) -> String {
+        let name = self.the(body);
+        format!("any {}of {name}", if name.ends_with('s') { "" } else { "member " })
+    }
+
+    fn time(&self, length: Ticks) -> String {
+        Length(u64::from(length.0).saturating_mul(self.scenario.clock.tick_ms)).to_string()
+    }
+
+    fn money(&self, amount: Money) -> String {
+        let (whole, rest) = (thousands_apart(&(amount.0 / Money::MAJOR).to_string(), ','), amount.0 % Money::MAJOR);
+        let rest = if rest > 0 { format!(".{rest:02}") } else { String::new() };
+        format!("{}{whole}{rest}", self.scenario.currency)
+    }
+
+    fn major(&self, amount: f64) -> String {
+        self.money(Money((amount * Money::MAJOR as f64).round() as u64))
+    }
+
+    fn tokens(&self, weight: Weight) -> String {
+        units(weight.0 as f64 / self.scenario.per_token, "token")
+    }
+}
+
+/// `1 vote`, `1,200.5 tokens`.
+fn units(amount: f64, unit: &str) -> String {
+    let digits = format!("{amount:.6}");
+    let (whole, rest) = digits.split_once('.').unwrap_or((&digits, ""));
+    let number = format!("{}.{}", thousands_apart(whole, ','), rest.trim_end_matches('0'));
+    format!("{} {unit}{}", number.trim_end_matches('.'), if number == "1." { "" } else { "s" })
+}

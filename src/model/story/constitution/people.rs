@@ -1,0 +1,108 @@
+//! Who there is, what they bring, and the bodies in which they sit.
+
+use super::{Chapter, Clerk, units};
+use crate::scenario::{Distribution, Group, Meetings, Member};
+use crate::story::rules::{heads, so_many};
+use crate::story::words::list;
+use folkmoot_base::text::{Prose, counted, exact_part};
+use folkmoot_base::units::BodyId;
+
+/// Members of a group that the text names one by one; more are left to the register.
+const NAMED: usize = 20;
+
+impl Clerk<'_> {
+    pub(super) fn members(&self) -> Chapter {
+        let groups = &self.scenario.groups;
+        let all: Vec<String> = (0..groups.len()).map(|group| self.group(group)).collect();
+        let holdings = groups.iter().zip(&all).map(|(group, who)| (group.name.as_str(), self.holdings(group, who)));
+        let roll = match &groups[..] {
+            [only] => format!("the organisation has {}", headcount(only.count)),
+            _ => format!("the organisation consists of {}", list(&all)),
+        };
+        Chapter::of("Members", [("", Prose::of(roll))].into_iter().chain(holdings))
+    }
+
+    pub(super) fn bodies(&self) -> Chapter {
+        let bodies = self.scenario.bodies.iter().enumerate();
+        Chapter::of("Bodies", bodies.map(|(at, body)| (body.name.as_str(), self.body(BodyId::at(at)))))
+    }
+
+    fn group(&self, group: usize) -> String {
+        match (self.scenario.people(group), self.scenario.groups[group].count) {
+            (name, n) if n == 1 || name.ends_with('s') || name.ends_with("team") => so_many(&name, n),
+            (name, n) => format!("the {} {name} members", heads(n)),
+        }
+    }
+
+    fn holdings(&self, group: &Group, who: &str) -> Prose {
+        let amount = |law: Distribution, is_listed: bool, fixed: &dyn Fn(f64) -> String, what: &str| match law {
+            Distribution::Fixed(amount) if !is_listed => (amount > 0.0).then(|| fixed(amount)),
+            _ => Some(format!("the {what} entered in the register of members")),
+        };
+        let pledge = |is_listed| amount(group.pledge, is_listed, &|amount| self.major(amount), "amount");
+        let tokens = |is_listed| amount(group.tokens, is_listed, &|amount| units(amount, "token"), "tokens");
+        let brings = |who: String, pledge: Option<String>, tokens: Option<String>| {
+            let parts = [pledge.map(|pledge| format!("pledges {pledge}")), tokens.map(|tokens| format!("holds {tokens}"))];
+            parts.into_iter().flatten().reduce(|one, other| format!("{one} and {other}")).map(|what| format!("{who} {what}"))
+        };
+        let holdings = if (1..=NAMED).contains(&group.members.len()) {
+            let names: Vec<String> = (0..group.count).map(|place| group.name_of(place)).collect();
+            let own = |(member, name): (&Member, &String)| {
+                let pledge = member.pledge.map(|amount| self.major(amount)).or_else(|| pledge(false));
+                brings(name.clone(), pledge, member.tokens.map(|held| self.tokens(held)).or_else(|| tokens(false)))
+            };
+            let roll = format!("{who} {} {}", if group.count == 1 { "is" } else { "are" }, list(&names));
+            Prose::of(roll).and_any(group.members.iter().zip(&names).filter_map(own))
+        } else {
+            let pledge = pledge(group.members.iter().any(|member| member.pledge.is_some()));
+            let tokens = tokens(group.members.iter().any(|member| member.tokens.is_some()));
+            Prose::default().and_any(brings(format!("{}{who}", if group.count == 1 { "" } else { "each of " }), pledge, tokens))
+        };
+        if holdings.0.is_empty() {
+            return holdings;
+        }
+        let tranches = group.tranches.filter(|tranches| tranches.count > 1);
+        let earmark = group.earmark.map(|cell| self.the(self.scenario.cells[cell.idx()].body));
+        holdings
+            .and_any(
+                tranches.map(|of| format!("the pledge is paid in {}, one every {}", counted(of.count, "equal part"), of.every)),
+            )
+            .and_any(earmark.map(|team| format!("it is earmarked for {team}")))
+    }
+
+    fn body(&self, id: BodyId) -> Prose {
+        let (scenario, name) = (self.scenario, self.name(id));
+        let body = &scenario.bodies[id.idx()];
+        let groups: Vec<String> = body.groups.iter().map(|group| self.group(group.idx())).collect();
+        let n = body.members(&scenario.groups);
+        let is_own_group = matches!(body.groups[..], [only] if scenario.people(only.idx()) == name);
+        let seats = match (is_own_group || n == 0, name.ends_with('s')) {
+            (true, true) => format!("{} form a body", so_many(&name, n)),
+            (true, false) => format!("the {name} has {}", headcount(n)),
+            (false, true) => format!("the body of {name} consists of {}", list(&groups)),
+            (false, false) => format!("the {name} consists of {}", list(&groups)),
+        };
+        let budget = scenario.cells.iter().find(|cell| cell.body == id).and_then(|cell| cell.budget).map(|budget| {
+            Prose::of(format!("its budget is filled up to {} every {}", self.money(budget.amount), budget.every))
+                .and("what it decides alone is paid from that budget if it fits, and otherwise from the free money")
+        });
+        Prose::of(seats)
+            .and_any(body.federation.as_ref().map(|federation| federation.provision(&groups)))
+            .then(body.elected.as_ref().map(|election| election.provisions(&self.the(election.by), &|length| self.time(length))))
+            .and_any(body.drawn.map(|seats| format!("for each request, {} of them must be drawn by lot to decide", heads(seats))))
+            .then(body.meets.as_ref().map(|meets| self.meetings(meets)))
+            .then(budget)
+    }
+
+    fn meetings(&self, meets: &Meetings) -> Prose {
+        let quorum = |share| format!("it can decide only if at least {} of the members are present", exact_part(share));
+        let slots = |slots| format!("it takes up at most {}, the oldest first", counted(slots, "item"));
+        Prose::of(format!("a meeting is held every {}", self.time(meets.every)))
+            .and_any(meets.quorum.map(quorum))
+            .and_any(meets.slots.map(slots))
+    }
+}
+
+fn headcount(n: u32) -> String {
+    format!("{} member{}", heads(n), if n == 1 { "" } else { "s" })
+}

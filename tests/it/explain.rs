@@ -1,0 +1,133 @@
+//! `explain`: the text says every setting of the law, and its times are those of the engine.
+
+use crate::cli::{Place, code, stderr, stdout};
+use crate::determinism::shipped;
+use folkmoot::engine::Simulation;
+use folkmoot::event::Outcome;
+use folkmoot::scenario::{Scenario, Timing, knobs};
+use folkmoot::story::constitution::chapters;
+use folkmoot::units::{BodyId, Money, Ratio, Ticks};
+use std::collections::{BTreeMap, BTreeSet};
+
+fn random(n: u64) -> impl Iterator<Item = (String, Scenario)> {
+    (0..n).map(|number| {
+        (format!("random {number}"), Scenario::parse("random", &crate::random::scenario(number)).expect("it is valid"))
+    })
+}
+
+/// Everything that happens in a run.
+fn events(scenario: &Scenario) -> Vec<String> {
+    let mut sim = Simulation::new(scenario, 0);
+    std::iter::from_fn(|| sim.step().then(|| format!("{:?}", sim.events()))).collect()
+}
+
+/// A setting may stay unsaid only where the engine ignores it. Each is tried once for every value and rule that it is shipped with.
+#[test]
+fn every_setting_of_the_law_shows_in_the_text() {
+    const LAW: [&str; 8] = ["bodies", "decisions", "exit", "protest", "reputation", "judging", "meets", "tranches"];
+    const BEHAVIOUR: [&str; 3] = ["attendance", "margin", "kind"];
+    let (mut tried, mut unsaid, mut n_said) = (BTreeSet::new(), Vec::new(), 0);
+    for (path, scenario) in shipped() {
+        let (text, run) = (chapters(&scenario), std::cell::LazyCell::new(|| events(&scenario)));
+        let rules: BTreeSet<&str> =
+            scenario.kinds.iter().flat_map(|kind| &kind.route).map(|stage| stage.mechanism.key()).collect();
+        for knob in knobs(&scenario.resolved, true) {
+            let is_among = |keys: &[&str]| knob.path.split('.').any(|key| keys.contains(&key));
+            let case = (knob.places.clone(), knob.found.clone(), is_among(&["route"]).then(|| rules.clone()));
+            if !is_among(&LAW) || is_among(&BEHAVIOUR) || !tried.insert(case) {
+                continue;
+            }
+            for value in &knob.others {
+                let Ok((other, _)) = Scenario::parse_with("other", &scenario.resolved, &[(knob.path.clone(), value.clone())])
+                else {
+                    continue;
+                };
+                if chapters(&other) != text {
+                    n_said += 1;
+                } else if other.resolved != scenario.resolved && events(&other) != *run {
+                    unsaid.push(format!("{path}: {} = {value}", knob.path));
+                }
+            }
+        }
+    }
+    println!("{n_said} changes show");
+    assert!(unsaid.is_empty() && n_said > 1000, "{unsaid:#?}");
+}
+
+/// For each request of a run, while nobody has left: its bounds, its age, and whether it was accepted.
+fn ages(scenario: &Scenario) -> Vec<(Timing, Ticks, bool)> {
+    let mut sim = Simulation::new(scenario, 0);
+    let mut last = sim.world().now();
+    while sim.step() && sim.world().parties().active.iter().all(|active| *active) {
+        last = sim.world().now();
+    }
+    let (table, mut known) = (sim.world().proposals(), BTreeMap::new());
+    let age = |at: usize| {
+        let source = &scenario.sources[table.source[at].idx()];
+        let (kind, cost) = (&scenario.kinds[source.kind.idx()], table.cost[at]);
+        let way: Vec<bool> = kind.route.iter().map(|stage| stage.guard.holds(cost)).collect();
+        let timing = known.entry((table.source[at].idx(), way)).or_insert_with(|| scenario.timing(kind, cost, &[source.body]));
+        let is_accepted = matches!(table.outcome[at], Some(Outcome::Executed | Outcome::Unfunded));
+        (timing.clone(), table.decided[at].min(last).since(table.submitted[at]), is_accepted && table.decided[at] < last)
+    };
+    (0..table.count()).map(age).collect()
+}
+
+/// The same rules where every meeting is held and gets through its agenda, and nobody queues to ask.
+fn punctual(mut scenario: Scenario) -> Scenario {
+    for meets in scenario.bodies.iter_mut().filter_map(|body| body.meets.as_mut()) {
+        (meets.attendance, meets.slots) = (Ratio::percent(100), None);
+    }
+    for kind in &mut scenario.kinds {
+        (kind.admission.open_at_most, kind.admission.again_after) = (None, None);
+    }
+    scenario
+}
+
+#[test]
+fn no_request_is_faster_than_the_best_time_or_slower_than_the_worst() {
+    let (mut faults, mut n_requests) = (BTreeMap::new(), 0);
+    for (path, scenario) in shipped().chain(random(300)) {
+        for (timing, age, is_accepted) in ages(&punctual(scenario)) {
+            let binds = timing.unless.iter().all(|delay| *delay == Timing::ADJOURNMENT);
+            if is_accepted && timing.best.is_none_or(|best| age < best) || binds && timing.worst.is_ok_and(|worst| age > worst) {
+                faults.insert(path.clone(), format!("{age:?} under {timing:?}"));
+            }
+            n_requests += 1;
+        }
+    }
+    println!("{n_requests} requests");
+    assert!(faults.is_empty() && n_requests > 10_000, "{faults:#?}");
+}
+
+/// Meetings every four and every six days never fall on neighbouring days, which a sum of the shortest waits would miss.
+#[test]
+fn the_engine_reaches_both_times_where_two_calendars_interlock() {
+    let text = r#"
+        schema = 1
+        question = "How long?"
+        horizon = "1 year"
+        people.all = { archetype = "core_team_member", count = 3, seats = ["first", "second"], exit_threshold = -100 }
+        bodies.first = { kind = "council", meets = { every = "4 days" } }
+        bodies.second = { kind = "council", meets = { every = "6 days" } }
+        proposals.ideas = { body = "first", kind = "any", arrivals = "1 per day", size = 10 }
+        decisions.any.route = [{ vote = { body = "first" } }, { consent = { body = "second" } }, { timelock = { delay = "2 days" } }]
+    "#;
+    let scenario = Scenario::parse("calendars", text).unwrap_or_else(|problems| panic!("{problems}"));
+    let ages: BTreeSet<Ticks> = ages(&scenario).into_iter().filter(|request| request.2).map(|request| request.1).collect();
+    let timing = scenario.timing(&scenario.kinds[0], Money(10), &[BodyId(0)]);
+    assert_eq!((timing.best, timing.worst.ok()), (ages.first().copied(), ages.last().copied()));
+}
+
+#[test]
+fn names_are_no_markup_and_results_are_no_place_for_texts() {
+    let place = Place::new();
+    place.folkmoot(&["new", "partnership"]);
+    let output =
+        place.folkmoot(&["explain", "partnership.toml", "--markdown", "--set", "names.core=<b>*core*", "--out", "rules"]);
+    assert!(stdout(&output).contains(r"\<b\>\*core\*"), "{}", stderr(&output));
+    assert_eq!(std::fs::read_to_string(place.path("rules/constitution.md")).expect("it is written"), stdout(&output));
+    std::fs::write(place.path("rules/manifest.json"), "{}").expect("the folder is ours");
+    let output = place.folkmoot(&["explain", "partnership.toml", "--out", "rules"]);
+    assert_eq!((code(&output), stdout(&output).as_str()), (2, ""));
+}
