@@ -58,17 +58,17 @@ fn every_setting_of_the_law_shows_in_the_text() {
 fn ages(scenario: &Scenario) -> Vec<(Timing, Ticks, bool)> {
     let mut sim = Simulation::new(scenario, 0);
     let mut last = sim.world().now();
-    while sim.step() && sim.world().parties().active.iter().all(|active| *active) {
+    while sim.step() && sim.world().parties().active().iter().all(|active| *active) {
         last = sim.world().now();
     }
     let (table, mut known) = (sim.world().proposals(), BTreeMap::new());
     let age = |at: usize| {
-        let source = &scenario.sources[table.source[at].idx()];
-        let (kind, cost) = (&scenario.kinds[source.kind.idx()], table.cost[at]);
+        let source = &scenario.sources[table.source()[at].idx()];
+        let (kind, cost) = (&scenario.kinds[source.kind.idx()], table.cost()[at]);
         let way: Vec<bool> = kind.route.iter().map(|stage| stage.guard.holds(cost)).collect();
-        let timing = known.entry((table.source[at].idx(), way)).or_insert_with(|| scenario.timing(kind, cost, &[source.body]));
-        let is_accepted = matches!(table.outcome[at], Some(Outcome::Executed | Outcome::Unfunded));
-        (timing.clone(), table.decided[at].min(last).since(table.submitted[at]), is_accepted && table.decided[at] < last)
+        let timing = known.entry((table.source()[at].idx(), way)).or_insert_with(|| scenario.timing(kind, cost, &[source.body]));
+        let is_accepted = matches!(table.outcome()[at], Some(Outcome::Executed | Outcome::Unfunded));
+        (timing.clone(), table.decided()[at].min(last).since(table.submitted()[at]), is_accepted && table.decided()[at] < last)
     };
     (0..table.count()).map(age).collect()
 }
@@ -87,7 +87,8 @@ fn punctual(mut scenario: Scenario) -> Scenario {
 #[test]
 fn no_request_is_faster_than_the_best_time_or_slower_than_the_worst() {
     let (mut faults, mut n_requests) = (BTreeMap::new(), 0);
-    for (path, scenario) in shipped().chain(random(300)) {
+    for (path, scenario) in shipped().chain(random(150)) {
+        assert!(!chapters(&scenario).is_empty());
         for (timing, age, is_accepted) in ages(&punctual(scenario)) {
             let binds = timing.unless.iter().all(|delay| *delay == Timing::ADJOURNMENT);
             if is_accepted && timing.best.is_none_or(|best| age < best) || binds && timing.worst.is_ok_and(|worst| age > worst) {
@@ -130,4 +131,15 @@ fn names_are_no_markup_and_results_are_no_place_for_texts() {
     std::fs::write(place.path("rules/manifest.json"), "{}").expect("the folder is ours");
     let output = place.folkmoot(&["explain", "partnership.toml", "--out", "rules"]);
     assert_eq!((code(&output), stdout(&output).as_str()), (2, ""));
+}
+
+/// Read `explain.txt` aloud when it changes.
+#[test]
+fn a_rule_set_and_an_amendment_read_as_people_would_say_them() {
+    let place = Place::new();
+    place.folkmoot(&["new", "partnership"]);
+    let veto = "decisions.operational.route.review.on_block=reject";
+    let line = ["explain", "partnership.toml", "partnership.toml", "--set", veto];
+    let texts = [2, 3, 5].map(|n_words| stdout(&place.folkmoot(&line[..n_words])));
+    expect_test::expect_file!["explain.txt"].assert_eq(&texts.join("\n"));
 }

@@ -2,7 +2,6 @@
 
 use super::{Article, Draft, Facts, Opening, Resolve, Rule, Tempo, Verdict};
 use crate::text::Prose;
-use crate::units::Ticks;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 

@@ -4,7 +4,7 @@ use super::conviction::CONTINUOUS;
 use super::weight::Basis;
 use super::{Article, Draft, Facts, Opening, Play, Resolve, Rule, Tempo, Verdict, Weighting};
 use crate::text::Prose;
-use crate::units::{Ticks, Weight};
+use crate::units::Weight;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 

@@ -1,12 +1,13 @@
 //! `folkmoot explain`: a rule set read back in plain words, or what changes from one to another. Nothing is run.
 
+mod changes;
 mod text;
 
 use super::scenario::{Edit, edit, load};
 use super::{Failure, Output};
 use crate::folder::MANIFEST;
 use crate::scenario::Scenario;
-use crate::story::constitution::{Chapter, chapters};
+use crate::story::constitution::{Chapter, Prospect, chapters, prospects};
 use serde::Serialize;
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -45,6 +46,7 @@ pub struct Args {
 struct Explanation<'s> {
     name: &'s str,
     chapters: Vec<Chapter>,
+    prospects: Vec<Prospect>,
 }
 
 /// Does what the arguments say.
@@ -54,7 +56,10 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
         return Err(Failure::wrong("--out", &found, "a folder for the texts alone", "name another folder"));
     }
     let scenario = load(args.other.as_ref().unwrap_or(&args.scenario), &args.sets)?;
-    let output = of_one(args, &scenario);
+    let output = match args.other {
+        Some(_) => changes::output([&load(&args.scenario, &[])?, &scenario], args.json),
+        None => of_one(args, &scenario),
+    };
     match &args.out {
         Some(folder) => output.deliver(folder, folder),
         None => output.print(),
@@ -62,7 +67,7 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
 }
 
 fn of_one<'s>(args: &Args, scenario: &'s Scenario) -> Output<'s> {
-    let explanation = Explanation { name: &scenario.name, chapters: chapters(scenario) };
+    let explanation = Explanation { name: &scenario.name, chapters: chapters(scenario), prospects: prospects(scenario) };
     let (plain, articles) = (text::plain(scenario, &explanation), text::markdown(scenario, &explanation.chapters));
     Output::of(args.json, || if args.markdown { articles.clone() } else { plain.clone() }, || &explanation)
         .file("explanation.txt", plain.into_bytes())

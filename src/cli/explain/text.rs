@@ -16,6 +16,11 @@ pub fn plain(scenario: &Scenario, explanation: &Explanation) -> String {
             let mark = if chapter.kind.is_some() { format!("  {number}. ") } else { "  - ".to_owned() };
             text += &hanging(&mark, &clause.sentences.text());
         }
+        for prospect in explanation.prospects.iter().filter(|prospect| chapter.kind.as_ref() == Some(&prospect.kind)) {
+            text += &format!("\n{}", hanging("  ", &capital(&prospect.costs)));
+            text += &hanging("    Time:  ", &prospect.time.sentences.text());
+            text += &hanging("    Power: ", &prospect.control);
+        }
     }
     text
 }

@@ -11,8 +11,8 @@
 //! A room of its own: events remember and never say what they mean, metrics read numbers, the command line only prints. Both
 //! `trace` and the comparison of rule sets tell stories, so neither can own them.
 
-pub mod control;
 pub mod constitution;
+pub mod control;
 mod ending;
 mod facts;
 mod moment;

@@ -48,7 +48,7 @@ pub use delivery::{Delivery, WRITTEN, leave, refuse_results};
 pub use earlier::{Earlier, Lookup};
 pub use format::{Axes, Format, Holds, add_parquet, axes_for, forms, refuse as refuse_format, write_parquet};
 pub use layout::{Entries, Entry, Layout, Stem};
-pub use manifest::{BUILD, Build, Counts, Manifest, Part, State, SweepNote};
+pub use manifest::{BUILD, Build, Counts, MANIFEST, Manifest, Part, State, SweepNote};
 pub use names::{CHECKPOINT, CONTRASTS, Kind, POINTS, SEED, SENSITIVITY, SETTINGS, SUMMARY, WITHOUT};
 pub use number::cell;
 pub use raw::{RAW, header as raw_header, refuse_missing as refuse_missing_raw};

@@ -3,8 +3,13 @@
 //! Every setting of the law shows in it, as the engine applies it, and nothing of how people behave. What a rule says stands in the rule's
 //! own file; here are the names, the order, and what all stages have in common.
 
+mod changes;
 mod people;
+mod prospects;
 mod steps;
+
+pub use changes::{PowerShift, Redline, Shift, redlines, shifts};
+pub use prospects::{LeadTime, Prospect, prospects};
 
 use crate::scenario::{Length, Scenario, thousands_apart};
 use folkmoot_base::text::{Prose, capital};

@@ -1,0 +1,76 @@
+//! `explain A B`: what changes in the text, and who gains and loses by it.
+
+use super::text::{hanging, title};
+use crate::cli::Output;
+use crate::scenario::Scenario;
+use crate::story::constitution::{PowerShift, Redline, Shift, redlines, shifts};
+use crate::story::words::{list, number};
+use serde::Serialize;
+
+const POWER: &str = "Power is a group's share of the deciding voice over the whole way of a request (the Shapley-Shubik index). It counts \
+                     what the rules allow; `folkmoot compare` shows what people make of them.";
+
+#[derive(Serialize)]
+struct Synopsis<'s> {
+    before: &'s str,
+    after: &'s str,
+    changes: Vec<Redline>,
+    shifts: Vec<Shift>,
+}
+
+/// From the first rule set to the second.
+pub fn output(scenarios: [&Scenario; 2], json: bool) -> Output<'static> {
+    let [before, after] = scenarios.map(|scenario| scenario.name.as_str());
+    let synopsis = Synopsis { before, after, changes: redlines(scenarios), shifts: shifts(scenarios) };
+    let [old, new] = scenarios.map(title);
+    let heading = if old == new { format!("Changes to \"{old}\"") } else { format!("From \"{old}\" to \"{new}\"") };
+    let text = hanging("", &heading) + &in_words(&synopsis);
+    Output::of(json, || text.clone(), || &synopsis).file("changes.txt", text.into_bytes())
+}
+
+fn in_words(Synopsis { changes, shifts, .. }: &Synopsis) -> String {
+    let mut text = String::new();
+    for Redline { chapter, subject, removed, added } in changes {
+        let place = if subject.is_empty() { chapter.clone() } else { format!("{chapter} ({subject})") };
+        text += &format!(
+            "\n{}{}{}",
+            hanging("", &place),
+            hanging("  Out:    ", &removed.text()),
+            hanging("  In:     ", &added.text())
+        );
+    }
+    if changes.is_empty() {
+        text += "\nThe rules read the same, word for word.\n";
+    } else if shifts.is_empty() {
+        text += "\nNo change shows in the best and worst times, or in who can carry and stop a request.\n";
+    }
+    text.extend(shifts.iter().map(consequences));
+    if shifts.iter().any(|shift| shift.power.is_some()) {
+        text += &format!("\n{}", hanging("", POWER));
+    }
+    text
+}
+
+fn consequences(shift: &Shift) -> String {
+    let [old, new] = &shift.kind;
+    let kind = if old == new { old.clone() } else { format!("{old} (now {new})") };
+    let mut text = format!("\n{}", hanging("", &format!("What follows: {kind}, {}", shift.costs)));
+    let pairs = [shift.time.each_ref().map(|time| time.sentences.text()), shift.control.clone()];
+    for (side, mark) in ["  Before: ", "  Now:    "].into_iter().enumerate() {
+        let said: Vec<&str> = pairs.iter().filter(|[old, new]| old != new).map(|pair| pair[side].as_str()).collect();
+        text += &hanging(mark, said.join(" ").trim());
+    }
+    let Some(groups) = &shift.power else { return text };
+    let course = |group: &PowerShift| {
+        let [old, new] = group.share.map(|share| number((1000.0 * share).round() / 10.0));
+        let mark = if group.share[1] > group.share[0] { "  Gains:  " } else { "  Loses:  " };
+        let about = if group.is_exact { "" } else { "about " };
+        (mark, if old == new { "by less than 0.1 %".to_owned() } else { format!("from {about}{old} % to {new} %") })
+    };
+    for alike in groups.chunk_by(|one, other| course(one) == course(other)) {
+        let names: Vec<String> = alike.iter().map(|group| group.group.clone()).collect();
+        let ((mark, course), each) = (course(&alike[0]), if alike.len() > 1 { "each " } else { "" });
+        text += &hanging(mark, &format!("{}, {each}{course} of the power", list(&names)));
+    }
+    text + if groups.is_empty() { "  No group's share of the power changes measurably.\n" } else { "" }
+}

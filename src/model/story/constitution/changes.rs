@@ -1,0 +1,163 @@
+//! From one rule set to another: the sentences that go and come, and what that does to time and to power.
+
+use super::prospects::LeadTime;
+use super::{Chapter, Clause, Clerk, chapters};
+use crate::control::{CostBand, Procedure, bands, procedures};
+use crate::scenario::Scenario;
+use crate::story::control::sentences;
+use folkmoot_base::power::Estimate;
+use folkmoot_base::text::Prose;
+use folkmoot_base::units::KindId;
+use serde::Serialize;
+
+/// How one paragraph differs.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct Redline {
+    /// The title of its chapter.
+    pub chapter: String,
+    /// What people call its subject; empty for the head of the chapter.
+    pub subject: String,
+    /// Sentences that only the first text has.
+    pub removed: Prose,
+    /// Sentences that only the second has.
+    pub added: Prose,
+}
+
+/// What differs for requests of one kind and size. Every pair is before and after.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+pub struct Shift {
+    /// What people call the kind of decision.
+    pub kind: [String; 2],
+    /// Their costs.
+    pub band: CostBand,
+    /// The same in words, and whose requests they are where that matters.
+    pub costs: String,
+    /// How long they take.
+    pub time: [LeadTime; 2],
+    /// Who can carry and stop them, in sentences.
+    pub control: [String; 2],
+    /// Groups whose power differs by more than sampling explains, the largest gain first; `None` where either rule set has no index.
+    pub power: Option<Vec<PowerShift>>,
+}
+
+/// The Shapley-Shubik index of a group over the whole way of a request.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+pub struct PowerShift {
+    /// What people call the group.
+    pub group: String,
+    /// Before and after, 0 to 1.
+    pub share: [f64; 2],
+    /// Whether both are counted, and neither is sampled.
+    pub is_exact: bool,
+}
+
+/// Exact indices that differ by less are the same, summed in another order.
+const ROUNDING: f64 = 1e-9;
+
+/// Paragraphs that differ. They are matched by the names in the files.
+pub fn redlines(scenarios: [&Scenario; 2]) -> Vec<Redline> {
+    let [before, after] = scenarios.map(chapters);
+    let mut found = Vec::new();
+    for pair in matched([&before, &after], |chapter| chapter.kind.clone().ok_or_else(|| chapter.title.clone())) {
+        let title = pair[1].or(pair[0]).map(|chapter| chapter.title.clone()).unwrap_or_default();
+        let [old, new] = [0, 1].map(|side| pair[side].map_or_else(Vec::new, |chapter| paragraphs(chapter, pair[1 - side])));
+        for clauses in matched([&old, &new], |clause| clause.subject.clone()) {
+            let said = clauses.map(|clause| clause.map_or(&[][..], |clause| &clause.sentences.0));
+            let only = |side: usize| Prose(said[side].iter().filter(|one| !said[1 - side].contains(one)).cloned().collect());
+            let subject = clauses[1].or(clauses[0]).map(|clause| scenarios[1].called(&clause.subject)).unwrap_or_default();
+            found.push(Redline { chapter: title.clone(), subject, removed: only(0), added: only(1) });
+        }
+    }
+    found.retain(|redline| redline.removed != redline.added);
+    found
+}
+
+/// The preamble and the clauses; a step says its number where the other text has it under another.
+fn paragraphs(chapter: &Chapter, other: Option<&Chapter>) -> Vec<Clause> {
+    let numbered = |(at, clause): (usize, &Clause)| {
+        let there = other.and_then(|other| other.clauses.iter().position(|other| other.subject == clause.subject));
+        let number = Prose::default().and_if(chapter.kind.is_some() && there != Some(at), format!("step {}", at + 1));
+        Clause { subject: clause.subject.clone(), sentences: number.then(clause.sentences.clone()) }
+    };
+    let preamble = chapter.kind.is_some().then(|| Clause { subject: String::new(), sentences: chapter.preamble.clone() });
+    preamble.into_iter().chain(chapter.clauses.iter().enumerate().map(numbered)).collect()
+}
+
+/// Each of the first list with its like in the second, then what only the second has.
+fn matched<T, K: PartialEq>([old, new]: [&[T]; 2], key: impl Fn(&T) -> K) -> Vec<[Option<&T>; 2]> {
+    let kept = old.iter().map(|one| [Some(one), new.iter().find(|other| key(other) == key(one))]);
+    kept.chain(new.iter().filter(|one| old.iter().all(|other| key(other) != key(one))).map(|one| [None, Some(one)])).collect()
+}
+
+/// One for each kind and size of request whose time or power differs.
+pub fn shifts(scenarios: [&Scenario; 2]) -> Vec<Shift> {
+    let procedures = scenarios.map(procedures);
+    let mut found = Vec::new();
+    for kinds in counterparts(scenarios) {
+        let routes = [0, 1].map(|side| &scenarios[side].kinds[kinds[side].idx()].route[..]);
+        for band in bands(&routes.concat()) {
+            let ways = |side: usize| {
+                procedures[side].iter().filter(move |way| way.kind == kinds[side] && way.band.contains(band.cost()))
+            };
+            // Where teams decide for themselves, one that both rule sets have stands for all.
+            let team = |side: usize, way: &Procedure| way.own.map(|own| &scenarios[side].bodies[own.idx()].name);
+            let same = ways(0).find_map(|old| ways(1).find(|new| team(0, old) == team(1, new)).map(|new| [Some(old), Some(new)]));
+            found.push(shift(scenarios, kinds, band, same.unwrap_or_else(|| [0, 1].map(|side| ways(side).next()))));
+        }
+    }
+    let has_moved = |shift: &Shift| shift.power.as_ref().is_some_and(|groups| !groups.is_empty());
+    found.retain(|shift| shift.time[0] != shift.time[1] || shift.control[0] != shift.control[1] || has_moved(shift));
+    found
+}
+
+/// Kinds of the same name, or that decide on the same stream of requests; failing that, those that decide on most money.
+fn counterparts([before, after]: [&Scenario; 2]) -> Vec<[KindId; 2]> {
+    let namesake = |at: usize| after.kinds.iter().position(|kind| kind.name == before.kinds[at].name).map(|other| [at, other]);
+    let streams = matched([&before.sources, &after.sources], |source| source.name.clone());
+    let streams = streams.into_iter().filter_map(|[old, new]| Some([old?.kind.idx(), new?.kind.idx()]));
+    let mut pairs: Vec<[usize; 2]> = (0..before.kinds.len()).filter_map(namesake).chain(streams).collect();
+    if pairs.is_empty() {
+        let dearest = |scenario: &Scenario| scenario.dearest_source().map(|source| scenario.sources[source.idx()].kind.idx());
+        pairs.extend(dearest(before).zip(dearest(after)).map(<[usize; 2]>::from));
+    }
+    pairs.sort_unstable();
+    pairs.dedup();
+    pairs.into_iter().map(|pair| pair.map(KindId::at)).collect()
+}
+
+fn shift(scenarios: [&Scenario; 2], kinds: [KindId; 2], band: CostBand, ways: [Option<&Procedure>; 2]) -> Shift {
+    let clerks = scenarios.map(|scenario| Clerk { scenario });
+    let team = (0..2).find_map(|side| Some(format!(", for a request from {}", clerks[side].the(ways[side]?.own?))));
+    let indices = |side: usize| {
+        let (scenario, shares) = (scenarios[side], ways[side]?.by_group(scenarios[side])?);
+        Some(
+            shares
+                .into_iter()
+                .enumerate()
+                .map(|(at, share)| (&scenario.groups[at].name, scenario.people(at), share))
+                .collect::<Vec<_>>(),
+        )
+    };
+    let power = indices(0).zip(indices(1)).map(|(old, new)| {
+        let moved = matched([&old, &new], |group| group.0).into_iter().filter_map(|pair| {
+            let [old, new] = pair.map(|group| group.map_or(Estimate::exact(0.0), |group| group.2));
+            let (group, is_exact) = (pair[1].or(pair[0])?.1.clone(), old.low >= old.high && new.low >= new.high);
+            ((new.low - old.high).max(old.low - new.high) > ROUNDING).then_some(PowerShift {
+                group,
+                share: [old.value, new.value],
+                is_exact,
+            })
+        });
+        let mut moved: Vec<PowerShift> = moved.collect();
+        moved.sort_by_key(|group| ((group.share[0] - group.share[1]) / ROUNDING).round() as i64);
+        moved
+    });
+    Shift {
+        kind: [0, 1].map(|side| scenarios[side].called(&scenarios[side].kinds[kinds[side].idx()].name)),
+        band,
+        costs: clerks[1].band(band) + &team.unwrap_or_default(),
+        time: [0, 1].map(|side| clerks[side].lead_time(kinds[side], band.cost())),
+        control: [0, 1].map(|side| ways[side].map(|way| sentences(scenarios[side], way)).unwrap_or_default()),
+        power,
+    }
+}

@@ -1,0 +1,95 @@
+//! What follows from the text for a request of one size: how long it takes, who can carry it and who can stop it.
+
+use super::Clerk;
+use crate::control::{CostBand, Procedure, bands, procedures};
+use crate::scenario::{Scenario, Timing};
+use crate::story::control::sentences;
+use crate::story::words::{joined, length};
+use folkmoot_base::rules::route::{Step, begin};
+use folkmoot_base::text::Prose;
+use folkmoot_base::units::{KindId, Money, Ticks};
+use serde::Serialize;
+
+/// What requests of one kind and size can expect.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+pub struct Prospect {
+    /// The kind of decision, by its name in the file.
+    pub kind: String,
+    /// Their costs.
+    pub band: CostBand,
+    /// The same in words: `above €2,000`, `whatever it costs`.
+    pub costs: String,
+    /// How long they take.
+    pub time: LeadTime,
+    /// Who can carry and stop them, in sentences; empty where nobody brings any.
+    pub control: String,
+}
+
+/// A [`Timing`] in days and in words, whoever asks.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+pub struct LeadTime {
+    /// Days before which nothing is accepted; `None` where nothing ever is.
+    pub best_days: Option<f64>,
+    /// Days within which everything is decided; `None` where no clock sees to that.
+    pub worst_days: Option<f64>,
+    /// What can make it take longer still.
+    pub unless: Vec<String>,
+    /// All that in words.
+    pub sentences: Prose,
+}
+
+/// One for each kind of decision and each range of costs that takes the same steps, the cheapest first.
+pub fn prospects(scenario: &Scenario) -> Vec<Prospect> {
+    let (clerk, procedures) = (Clerk { scenario }, procedures(scenario));
+    let mut prospects = Vec::new();
+    for (id, kind) in scenario.kinds.iter().enumerate().map(|(at, kind)| (KindId::at(at), kind)) {
+        for band in bands(&kind.route) {
+            let mut ways = procedures.iter().filter(|way| way.kind == id && way.band.contains(band.cost()));
+            let control = ways.next().map(|way| clerk.control(way, ways.next().is_some())).unwrap_or_default();
+            let time = clerk.lead_time(id, band.cost());
+            prospects.push(Prospect { kind: kind.name.clone(), band, costs: clerk.band(band), time, control });
+        }
+    }
+    prospects
+}
+
+impl Clerk<'_> {
+    pub(super) fn band(&self, band: CostBand) -> String {
+        self.costs(band.above, band.at_most).unwrap_or_else(|| "whatever it costs".to_owned())
+    }
+
+    /// Of teams that decide for themselves, one stands for all.
+    fn control(&self, procedure: &Procedure, has_peers: bool) -> String {
+        let example = procedure.own.filter(|_| has_peers).map(|own| format!("Take a request from {}. ", self.the(own)));
+        example.unwrap_or_default() + &sentences(self.scenario, procedure)
+    }
+
+    pub(super) fn lead_time(&self, id: KindId, cost: Money) -> LeadTime {
+        let (clock, kind) = (self.scenario.clock, &self.scenario.kinds[id.idx()]);
+        let Timing { best, worst, unless } = self.scenario.timing(kind, cost, &self.proposers(id));
+        let unless: Vec<String> = unless.into_iter().map(str::to_owned).collect();
+        let but = if unless.is_empty() { String::new() } else { format!(", unless {}", joined(&unless, "or")) };
+        let when = |word: &str, time: Ticks| match clock.days(time) {
+            _ if time == Ticks(0) => "at once".to_owned(),
+            ..2.0 => format!("{word} {}", self.time(time)),
+            _ => format!("{word} {}", length(clock, time)),
+        };
+        let soonest = Prose::of(match best {
+            None => "the clocks never let a request be accepted".to_owned(),
+            Some(Ticks(0)) => "at best a request is accepted on the day it is made".to_owned(),
+            Some(best) => format!("at best a request is accepted {}", when("after", best)),
+        });
+        let sentences = match worst {
+            _ if begin(&kind.route, cost) == Step::Passed => {
+                Prose::of(format!("no step applies, so a request is accepted at once{but}"))
+            }
+            Ok(worst) if best == Some(worst) => {
+                Prose::of(format!("a request that succeeds is accepted {}{but}", when("after exactly", worst)))
+            }
+            Ok(worst) => soonest.and(format!("at worst it is decided {}{but}", when("after", worst))),
+            Err(stage) => soonest.and(format!("it can wait for ever, because step {} has no deadline", stage.idx() + 1)),
+        };
+        let days = |time| clock.days(time);
+        LeadTime { best_days: best.map(days), worst_days: worst.ok().map(days), unless, sentences }
+    }
+}
