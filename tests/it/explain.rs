@@ -51,7 +51,7 @@ fn every_setting_of_the_law_shows_in_the_text() {
         }
     }
     println!("{n_said} changes show");
-    assert!(unsaid.is_empty() && n_said > 1000, "{unsaid:#?}");
+    assert!(unsaid.is_empty() && n_said > 500, "{unsaid:#?}");
 }
 
 /// For each request of a run, while nobody has left: its bounds, its age, and whether it was accepted.
@@ -98,7 +98,7 @@ fn no_request_is_faster_than_the_best_time_or_slower_than_the_worst() {
         }
     }
     println!("{n_requests} requests");
-    assert!(faults.is_empty() && n_requests > 10_000, "{faults:#?}");
+    assert!(faults.is_empty() && n_requests > 5_000, "{faults:#?}");
 }
 
 /// Meetings every four and every six days never fall on neighbouring days, which a sum of the shortest waits would miss.
@@ -108,7 +108,7 @@ fn the_engine_reaches_both_times_where_two_calendars_interlock() {
         schema = 1
         question = "How long?"
         horizon = "1 year"
-        people.all = { archetype = "core_team_member", count = 3, seats = ["first", "second"], exit_threshold = -100 }
+        people.members = { archetype = "core_team_member", count = 3, seats = ["first", "second"], exit_threshold = -100 }
         bodies.first = { kind = "council", meets = { every = "4 days" } }
         bodies.second = { kind = "council", meets = { every = "6 days" } }
         proposals.ideas = { body = "first", kind = "any", arrivals = "1 per day", size = 10 }

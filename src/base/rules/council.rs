@@ -195,7 +195,7 @@ impl Rule for Council {
         Prose::of(format!("{what} goes to {who}{meeting}"))
             .and(passes)
             .and_if(self.approvals > 0, "it is refused once too few are left who could approve")
-            .and_any(self.vetoes.map(|vetoes| format!("it takes only {} against to refuse it", counted(vetoes, "vote"))))
+            .and_any(self.vetoes.map(|vetoes| format!("it is refused as soon as it has {} against it", counted(vetoes, "vote"))))
             .and_any(self.wakes().map(|least| format!("it must be open for {} before it can pass", time(least))))
             .and_if(self.approvals > 0 && !meeting.is_empty(), "if the meeting neither approves nor refuses it, it lapses")
     }

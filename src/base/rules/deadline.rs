@@ -108,7 +108,7 @@ impl Late {
                 Some(format!("the vote stays open for at least {} after that quorum is first met", time(left)))
             }
             Late::ObjectionOnly { last, lasts } => Some(format!(
-                "if the vote turns in its favour within {} of the end, votes against are taken for {} more",
+                "if the vote turns in its favour within {} of the end, votes against are taken for another {}",
                 time(last),
                 time(lasts)
             )),

@@ -193,7 +193,7 @@ impl Quorum {
         let of_all = |share| least(format!("{} of all votes", exact_part(share)));
         let rounded = |way: &str| format!("that number is rounded {way} to a whole vote");
         match *self {
-            Quorum::None => Prose::of("no least number of votes is needed"),
+            Quorum::None => Prose::of("there is no minimum turnout"),
             Quorum::Participation(share)
             | Quorum::For(share)
             | Quorum::ForAndAbstain(share)
@@ -203,7 +203,7 @@ impl Quorum {
                 .and_if(rounding == Rounding::Ceil, rounded("up")),
             Quorum::ForWeight(weight) | Quorum::ParticipationWeight(weight) => least(votes(weight)),
             Quorum::SquareRoot(factor) => Prose::of("it lapses unless enough members vote")
-                .and(format!("that takes the square root of their number, multiplied by {factor}")),
+                .and(format!("that takes {factor} times the square root of the number of members")),
             Quorum::FollowsTurnout { min, max } => of_all(min)
                 .and(format!("that share rises evenly with the usual turnout, to {} where all usually vote", exact_part(max)))
                 .and("the usual turnout begins at half, and each vote moves it a fifth of the way to its own"),

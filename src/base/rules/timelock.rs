@@ -112,7 +112,7 @@ impl Rule for Timelock {
         let Article { what, who, time, .. } = article;
         let retains = |retains: &Retains| {
             let share = exact_part(retains.share);
-            Prose::of(format!("it lapses if so many leave {who} meanwhile that less than {share} of the votes remain"))
+            Prose::of(format!("it lapses if departures from among {who} leave less than {share} of their votes"))
                 .then(self.weighting().provisions())
         };
         Prose::of(format!("{what} waits {}", time(self.delay)))

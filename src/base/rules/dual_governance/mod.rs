@@ -81,7 +81,7 @@ impl Config {
         Prose::of(format!("a protest by {first} of all votes holds decisions back for {}", time(self.min_duration)))
             .and(format!("that time grows evenly with the protest, to {} at {second}", time(self.max_duration)))
             .and_if(self.min_active > 0, format!("once begun, a protest lasts at least {}", time(self.min_active)))
-            .and(format!("if {second} still protest by then, they leave, and decisions wait {} more", time(rage_quit)))
+            .and(format!("if {second} still protest by then, they leave, and decisions wait another {}", time(rage_quit)))
             .and(format!("they wait {least} for their money, plus {growth} for each such departure in a row, but {most} at most"))
             .and(format!("a smaller protest ends {} after its time is up, unless it grows again", time(self.deactivation)))
             .and(format!("requests from before the protest then have {} to go ahead", time(self.cooldown)))

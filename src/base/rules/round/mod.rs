@@ -130,8 +130,10 @@ impl Sharing {
                 .and(format!("a request needs at least {} of the points that its ballots could give", exact_part(least)))
                 .and(first("those with the best average")),
             Sharing::Quadratic { gives } => matching(gives),
-            Sharing::Pairwise { gives, bound } => matching(gives)
-                .and(format!("the more two members give alike, the less they are topped up: by twice {} at most", money(bound))),
+            Sharing::Pairwise { gives, bound } => matching(gives).and(format!(
+                "the more two members give alike, the less they are topped up: by {} at most",
+                money(Money(bound.0.saturating_mul(2)))
+            )),
         }
     }
 }

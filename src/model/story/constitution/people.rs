@@ -30,19 +30,20 @@ impl Clerk<'_> {
     fn group(&self, group: usize) -> String {
         match (self.scenario.people(group), self.scenario.groups[group].count) {
             (name, n) if n == 1 || name.ends_with('s') || name.ends_with("team") => so_many(&name, n),
-            (name, n) => format!("the {} {name} members", heads(n)),
+            (name, n) => format!("the {name} group of {}", heads(n)),
         }
     }
 
     fn holdings(&self, group: &Group, who: &str) -> Prose {
         let amount = |law: Distribution, is_listed: bool, fixed: &dyn Fn(f64) -> String, what: &str| match law {
             Distribution::Fixed(amount) if !is_listed => (amount > 0.0).then(|| fixed(amount)),
-            _ => Some(format!("the {what} entered in the register of members")),
+            _ => Some(format!("the {what} shown in the register")),
         };
         let pledge = |is_listed| amount(group.pledge, is_listed, &|amount| self.major(amount), "amount");
         let tokens = |is_listed| amount(group.tokens, is_listed, &|amount| units(amount, "token"), "tokens");
         let brings = |who: String, pledge: Option<String>, tokens: Option<String>| {
-            let parts = [pledge.map(|pledge| format!("pledges {pledge}")), tokens.map(|tokens| format!("holds {tokens}"))];
+            let s = if who.starts_with("the ") && who.ends_with('s') { "" } else { "s" };
+            let parts = [pledge.map(|pledge| format!("pledge{s} {pledge}")), tokens.map(|tokens| format!("hold{s} {tokens}"))];
             parts.into_iter().flatten().reduce(|one, other| format!("{one} and {other}")).map(|what| format!("{who} {what}"))
         };
         let holdings = if (1..=NAMED).contains(&group.members.len()) {
@@ -56,7 +57,12 @@ impl Clerk<'_> {
         } else {
             let pledge = pledge(group.members.iter().any(|member| member.pledge.is_some()));
             let tokens = tokens(group.members.iter().any(|member| member.tokens.is_some()));
-            Prose::default().and_any(brings(format!("{}{who}", if group.count == 1 { "" } else { "each of " }), pledge, tokens))
+            let each = if who.ends_with('s') { "each of" } else { "each member of" };
+            Prose::default().and_any(brings(
+                if group.count == 1 { who.to_owned() } else { format!("{each} {who}") },
+                pledge,
+                tokens,
+            ))
         };
         if holdings.0.is_empty() {
             return holdings;

@@ -87,7 +87,7 @@ impl Clerk<'_> {
                 Prose::of(format!("a request that succeeds is accepted {}{but}", when("after exactly", worst)))
             }
             Ok(worst) => soonest.and(format!("at worst it is decided {}{but}", when("after", worst))),
-            Err(stage) => soonest.and(format!("it can wait for ever, because step {} has no deadline", stage.idx() + 1)),
+            Err(stage) => soonest.and(format!("at worst it waits for ever, because step {} has no deadline", stage.idx() + 1)),
         };
         let days = |time| clock.days(time);
         LeadTime { best_days: best.map(days), worst_days: worst.ok().map(days), unless, sentences }

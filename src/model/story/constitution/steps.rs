@@ -15,13 +15,13 @@ impl Clerk<'_> {
         let stages = || self.scenario.kinds.iter().flat_map(|kind| &kind.route);
         let steps = Prose::of("a request takes the steps that apply to it in order, and is accepted when none is left")
             .and("unless a step says otherwise, each member has one vote, and a request that does not pass ends there")
-            .and("no more is paid out than there is");
+            .and("what is accepted is paid from the free money, which is all that is not yet spent or committed");
         let objects = stages().any(|stage| matches!(stage.mechanism.asks(), Asks::Objection | Asks::Consent));
         let judges = Prose::of("where objections are judged, neither the proposer nor an objector is a judge")
             .and("an objection stands unless more judges strike it than uphold it")
             .and("the step waits for rulings that could change its result");
         let objections = Prose::default()
-            .and_if(objects, "an objection must give a reason, and private interest is none")
+            .and_if(objects, "an objection must give a reason, and private interest does not count as one")
             .then(stages().any(|stage| stage.judge != Judge::Nobody).then_some(judges));
         Chapter::of("All decisions", [("steps", steps), ("objections", objections)])
     }
@@ -72,6 +72,7 @@ impl Clerk<'_> {
             money: &|amount| self.money(amount),
             votes: &|weight: Weight| units(weight.0 as f64 / self.scenario.per_vote(stage), "vote"),
         };
+        let passes = if rule.asks() == Asks::Nothing { "it has waited that long" } else { "it passes" };
         let queue = |most| format!("this step takes {} at a time; the others wait in order", counted(most, "request"));
         let pace = |period| format!("one request enters this step every {}; the others wait in order", self.time(period));
         rule.provisions(&article)
@@ -79,7 +80,7 @@ impl Clerk<'_> {
             .and_if(stage.recuses_proposer, "its proposer has no say")
             .then(self.objections(kind, stage))
             .and_any(stage.lapses_after.map(|limit| format!("a request that is still open after {} lapses", self.time(limit))))
-            .then(self.sequel(Ending::Pass, "the request passes", stage.on_pass))
+            .then(self.sequel(Ending::Pass, passes, stage.on_pass))
             .then(self.sequel(Ending::Block, rule.outcome(Ending::Block), stage.on_block))
             .then(self.sequel(Ending::Lapse, "it lapses", stage.on_lapse))
             .and_any(stage.at_a_time.map(queue))
@@ -92,7 +93,7 @@ impl Clerk<'_> {
         let least = Money(guard.cost_above.map_or(0, |above| above.0.saturating_add(1)));
         let follows = route[..at].iter().any(|before| before.guard.holds(least));
         match (self.costs(guard.cost_above, guard.cost_at_most), follows) {
-            _ if guard.only_escalated => "a request that is referred here, and no other,".to_owned(),
+            _ if guard.only_escalated => "only a request that is referred here".to_owned(),
             (None, false) => "every request".to_owned(),
             (None, true) => "every request then".to_owned(),
             (Some(costs), false) => format!("a request {costs}"),
@@ -102,6 +103,11 @@ impl Clerk<'_> {
 
     /// `above €2,000 and up to €10,000`; `None` for any cost.
     pub(super) fn costs(&self, above: Option<Money>, at_most: Option<Money>) -> Option<String> {
+        match (above, at_most) {
+            (Some(Money(0)), None) => return Some("for money".to_owned()),
+            (None, Some(Money(0))) => return Some("without a cost".to_owned()),
+            _ => {}
+        }
         let limits = [("above", above), ("up to", at_most)].into_iter();
         limits
             .filter_map(|(word, limit)| Some(format!("{word} {}", self.money(limit?))))
@@ -117,6 +123,7 @@ impl Clerk<'_> {
         let who = match (body.drawn, &body.elected) {
             (Some(_), _) => format!("the {n}member{s} drawn from the {name}"),
             (None, Some(_)) => format!("the {n}elected member{s} of the {name}"),
+            (None, None) if seats == 1 && body.groups.len() == 1 => so_many(&self.scenario.people(body.groups[0].idx()), 1),
             (None, None) if seats == 1 || name.ends_with('s') => so_many(&name, seats),
             (None, None) => format!("the {n}members of the {name}"),
         };
@@ -169,7 +176,7 @@ impl Clerk<'_> {
         let then = |what: &str| Prose::of(format!("if {case}, {what}"));
         match next {
             Next::Continue => (ending != Ending::Pass).then(|| then("it goes on all the same")),
-            Next::Reject => (ending == Ending::Pass).then(|| then("it is rejected all the same")),
+            Next::Reject => (ending == Ending::Pass).then(|| then("it goes no further and is rejected")),
             Next::Escalate(to) => Some(then(&format!("it is referred to step {}", to.idx() + 1))),
             Next::Revise { at_most, takes, last } => {
                 let first = self.time(if at_most == 1 { last } else { takes });
