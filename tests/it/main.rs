@@ -50,6 +50,7 @@ mod summarize;
 mod sweep;
 mod tidy;
 mod trace;
+mod turnout;
 mod vectors;
 mod whole_way;
 mod without;

@@ -109,6 +109,8 @@ pub enum Purpose {
     Scruples = 40,
     /// Which plans a search for attacks tries; no run draws it.
     Search = 41,
+    /// Whether and when a member of a group with a given turnout takes part. Subject: lineage or round. Position: index in the group.
+    Turnout = 42,
 }
 
 /// The purposes that draw one number per axis, by axis.

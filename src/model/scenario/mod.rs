@@ -46,6 +46,7 @@ pub use preset::{PRESETS, Preset};
 pub use prices::{Price, Prices};
 pub use problem::{Problem, Problems, Severity};
 pub use quantity::{Scale, all_shown, number, quantity, shown, thousands_apart};
+pub use queries::has_deadline;
 pub use resolve::rounded_down;
 pub use schema::json_schema;
 pub use set::{NONE, UNCHANGED};
@@ -66,7 +67,7 @@ use folkmoot_base::dice::Key;
 use folkmoot_base::rules::admission::Admission;
 use folkmoot_base::rules::election::Election;
 use folkmoot_base::rules::{Federation, Route};
-use folkmoot_base::units::{BodyId, CellId, Clock, GroupId, KindId, PartyId, Ticks, Weight};
+use folkmoot_base::units::{BodyId, CellId, Clock, GroupId, KindId, PartyId, Ratio, Ticks, Weight};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -143,6 +144,11 @@ pub struct Scenario {
 }
 
 impl Group {
+    /// Probability that a member comes to one of these meetings, 0 to 1.
+    pub fn attendance(&self, meets: &Meetings) -> Ratio {
+        self.turnout.unwrap_or(meets.attendance)
+    }
+
     /// Its parties, by number.
     pub(crate) fn parties(&self) -> Range<usize> {
         self.first.idx()..self.first.idx() + self.count as usize

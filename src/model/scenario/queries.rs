@@ -2,10 +2,15 @@
 
 use super::Scenario;
 use folkmoot_base::math;
-use folkmoot_base::rules::Stage;
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::rules::weight::{Basis, Curve};
+use folkmoot_base::rules::{Asks, Stage};
 use folkmoot_base::units::{Money, PartyId, SourceId, StageId, Weight};
+
+/// Whether members act on any day until a clock has run out: there [`super::Group::turnout`] says how many do, where it is given.
+pub fn has_deadline(stage: &Stage) -> bool {
+    !stage.at_meeting && stage.mechanism.asks() != Asks::Nothing && stage.mechanism.clock().is_some()
+}
 
 impl Scenario {
     /// What people call a group, body, kind or stage of this name.

@@ -66,8 +66,11 @@ impl<'s> World<'s> {
     /// Members who are known to miss today's meeting of a body; `None` if it has none.
     pub(in crate::world) fn apologies(&self, body: BodyId) -> Option<impl Iterator<Item = PartyId>> {
         let (meets, subject) = self.meeting(body)?;
-        let known = (1.0 - meets.attendance.value()) * self.scenario.organisation.prices.apologies.value();
-        let is_excused = move |party: &PartyId| self.luck_of(*party, Purpose::Attendance, subject) > 1.0 - known;
+        let is_excused = move |party: &PartyId| {
+            let attendance = self.scenario.groups[self.parties.group[party.idx()].idx()].attendance(meets);
+            let known = (1.0 - attendance.value()) * self.scenario.organisation.prices.apologies.value();
+            self.luck_of(*party, Purpose::Attendance, subject) > 1.0 - known
+        };
         Some(self.seats.members(body).filter(move |party| !self.parties.active[party.idx()] || is_excused(party)))
     }
 
@@ -81,9 +84,9 @@ impl<'s> World<'s> {
     fn call_together(&mut self, id: BodyId, meets: &Meetings, subject: Key) {
         let musters = self.plot.musters_at(id);
         let World { hall, seats, dice, parties, .. } = self;
-        let attendance = meets.attendance.value();
         hall.present.clear();
         for run in seats.runs(id) {
+            let attendance = self.scenario.groups[run.group].attendance(meets).value();
             let mut stream = dice.stream(Purpose::Attendance, subject, self.scenario.groups[run.group].key, 0);
             for k in 0..run.len {
                 let party = PartyId(run.first.0 + k);

@@ -63,6 +63,7 @@ mod standing;
 mod submit;
 mod teams;
 mod treasury;
+mod turnout;
 mod view;
 mod vigilance;
 mod walks;

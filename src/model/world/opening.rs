@@ -5,6 +5,7 @@ use super::readers::{Act, Marks, Readers};
 use super::stakes::On;
 use super::standing::{Slot, Standing};
 use crate::event::Event;
+use crate::scenario::has_deadline;
 use folkmoot_base::rules::route::Stage;
 use folkmoot_base::rules::{Asks, Mechanism};
 use folkmoot_base::units::{ProposalId, StageId};
@@ -60,7 +61,9 @@ impl World<'_> {
             if stage.recuses_proposer && range.contains(&proposer) {
                 standing.give_up(proposer, standing.sitting.run_of[group]);
             }
-            if !stage.at_meeting {
+            if let Some(turnout) = self.scenario.groups[group].turnout.filter(|_| has_deadline(stage)) {
+                self.expect_turnout(slot, group, range, turnout);
+            } else if !stage.at_meeting {
                 self.lay_before(slot, group, range);
             }
         }

@@ -178,5 +178,6 @@ impl World<'_> {
         });
         self.pay_debts_of_loners();
         self.read_alone();
+        self.turn_out();
     }
 }

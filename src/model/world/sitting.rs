@@ -10,7 +10,8 @@ use folkmoot_base::rules::choice::Mark;
 use folkmoot_base::rules::dispute::claim::Claim;
 use folkmoot_base::rules::route::Stage;
 use folkmoot_base::rules::{Count, GroupFacts, Mechanism, Memory, Side};
-use folkmoot_base::units::{StageId, Tick, Ticks};
+use folkmoot_base::units::{PartyId, StageId, Tick, Ticks};
+use std::cmp::Reverse;
 use std::sync::Arc;
 
 /// The run of groups that do not sit in the body.
@@ -61,6 +62,8 @@ pub(in crate::world) struct Sitting {
     pub run_of: Vec<u32>,
     /// By party, where silent seats are represented; else empty.
     pub mandates: Vec<Mandate>,
+    /// Members with a given turnout who are still to come, with their day; the next is the last.
+    pub expected: Vec<Reverse<(Tick, PartyId)>>,
 }
 
 /// What a ballot carries besides its own seat, and whether somebody else's ballot carries this one.
@@ -106,6 +109,7 @@ impl Sitting {
             ballots: self.ballots.emptied(),
             groups: self.groups.emptied(),
             mandates: self.mandates.emptied(),
+            expected: self.expected.emptied(),
             ..Sitting::blank(weight, refilled(&mut self.run_of, NO_RUN))
         }
     }
@@ -115,7 +119,7 @@ impl Sitting {
         with_defaults!(Sitting {
             stage: StageId(0), closes: Tick::NEVER, latest: Tick::NEVER, only_no_from: Tick::NEVER, weight, run_of;
             row, live, opened, stopped, touched, tabled, for_hat, by_group, chosen, ballots, claim, memory, accusers, took_part,
-            electorate, count, objections, pending, groups, mandates
+            electorate, count, objections, pending, groups, mandates, expected
         })
     }
 

@@ -19,6 +19,7 @@ const KNOWN: &[(&str, &str)] = &[
     ("bodies.*.meets.slots", "requests per meeting of the {}"),
     ("people.*.count", "members of the {}"),
     ("people.*.attention", "requests read by the {}"),
+    ("people.*.turnout", "turnout of the {}"),
     ("people.*.context", "knowledge of the {}"),
     ("people.*.pledge", "money of the {}"),
     ("people.*.exit_threshold", "least mood of the {}"),

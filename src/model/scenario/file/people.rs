@@ -126,6 +126,10 @@ people! {
     /// Items read over all seats: a rate (`"1 item per week"`), a number a day, or a law. Default: the archetype's,
     /// assumed.
     attention: Attention => Distribution,
+    /// Probability that a member takes part, 0 to 1: in a stage with a deadline, however long and whatever is at stake, in place
+    /// of `attention`; at a meeting, in place of its `attendance`. Whoever proposes takes part before a deadline in any case.
+    /// Absent: it follows from those two.
+    turnout: Ratio => Option<Ratio>,
     /// Whether attention is per item instead of shared among the open items. Default: false.
     alone: bool => bool,
     /// Context, 0 (knows nothing) to 1 (knows all). Default: the archetype's, assumed.

@@ -92,6 +92,7 @@ impl Resolver<'_, '_> {
         let cells = self.cells();
         let kinds = self.kinds(&bodies, &groups);
         self.check_trusts(&groups, &kinds);
+        self.check_turnouts(&groups, &bodies, &kinds);
         let sources = self.sources(&bodies, &kinds);
         self.check_admitted(&kinds, &sources);
         self.check_gaps(&kinds, &sources);

@@ -4,8 +4,11 @@ use super::Resolver;
 use super::grain::MOST_PLACES;
 use crate::scenario::file::{Attention, BenefitsFrom, GroupFile, Law, MemberFile, NonNegative, Traits};
 use crate::scenario::problem::Problem;
-use crate::scenario::{Distribution, Group, Kind, MOST_MONEY, Member, NAMED_TWICE, Trust, and_alike, repeated};
+use crate::scenario::{
+    Body, BodyKind, Distribution, Group, Kind, MOST_MONEY, Member, NAMED_TWICE, Trust, and_alike, has_deadline, repeated,
+};
 use folkmoot_base::dice::Key;
+use folkmoot_base::rules::route::Decider;
 use folkmoot_base::units::{GroupId, Money, PartyId, Ratio};
 
 impl Resolver<'_, '_> {
@@ -64,6 +67,36 @@ impl Resolver<'_, '_> {
                         (format!("people.{}.trusts.{i}", group.name), "add `delegation = {}` to a vote, or take `trusts` out");
                     self.warn(&path, "no vote counts those who trust somebody", hint);
                 }
+            }
+        }
+    }
+
+    /// A turnout that nothing asks for is worth a warning, and so is an edit of an attendance whose place it takes.
+    pub(super) fn check_turnouts(&mut self, groups: &[Group], bodies: &[Body], kinds: &[Kind]) {
+        if !self.complete {
+            return;
+        }
+        let is_called = |at: usize, body: &Body| {
+            let mut timed = kinds.iter().flat_map(|kind| &kind.route).filter(|stage| has_deadline(stage));
+            let decides = timed.any(|stage| match stage.decider {
+                Decider::Body(id) => id.idx() == at,
+                Decider::OwnCell | Decider::Nobody => true,
+            });
+            decides || body.meets.is_some()
+        };
+        for (idx, Group { name, .. }) in groups.iter().enumerate().filter(|(_, group)| group.turnout.is_some()) {
+            if !bodies.iter().enumerate().any(|(at, body)| body.groups.contains(&GroupId::at(idx)) && is_called(at, body)) {
+                let table =
+                    if idx < self.file.people.0.len() { format!("people.{name}") } else { format!("cells.{name}.people") };
+                let message = format!("this changes nothing: `{name}` neither meets nor decides in a stage with a deadline");
+                self.warn(&format!("{table}.turnout"), message, "without a deadline `attention` says how soon members answer");
+            }
+        }
+        let has_turnout = |id: &GroupId| groups.get(id.idx()).is_some_and(|group| group.turnout.is_some());
+        for body in bodies.iter().filter(|body| !body.groups.is_empty() && body.groups.iter().all(has_turnout)) {
+            let path = format!("{}.{}.meets.attendance", if body.kind == BodyKind::Cell { "cells" } else { "bodies" }, body.name);
+            if self.document.is_edited(&path) {
+                self.warn(&path, "this changes nothing: every member has a `turnout`", "change that of their groups instead");
             }
         }
     }
@@ -129,6 +162,7 @@ impl Resolver<'_, '_> {
             first: PartyId(0),
             count,
             attention,
+            turnout: traits.turnout,
             alone: traits.alone == Some(true),
             context,
             theta: filled(traits.theta),

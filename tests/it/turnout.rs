@@ -1,0 +1,89 @@
+//! A turnout that is set is the turnout of runs.
+
+use folkmoot::engine::Simulation;
+use folkmoot::event::Event;
+use folkmoot::scenario::{Problem, Scenario};
+
+const ASSOCIATION: &str = r#"
+schema = 1
+question = "Who takes part?"
+horizon = "140 days"
+people.members = { archetype = "community_member", count = 100, seats = ["assembly"], turnout = "40%" }
+people.staff = { archetype = "core_team_member", count = 2, seats = ["office"], pledge = 1_000_000 }
+bodies.assembly = { kind = "community", meets = { every = "7 days", attendance = "90%" } }
+bodies.office = { kind = "council" }
+proposals.ideas = { body = "office", kind = "grants", arrivals = "3 per week", size = 20_000, selective = false }
+"#;
+
+/// A hundred members decide on what their staff proposes, in these stages.
+pub fn association(stages: &[&str]) -> String {
+    let stage = |(at, rule): (usize, &&str)| format!("[[decisions.grants.route]]\nname = 's{at}'\n{rule}\n");
+    ASSOCIATION.to_owned() + &stages.iter().enumerate().map(stage).collect::<String>()
+}
+
+fn with(stages: &[&str], path: &str, value: &str) -> (Scenario, Vec<Problem>) {
+    let sets = [(path.to_owned(), value.to_owned())];
+    Scenario::parse_with("association", &association(stages), &sets).unwrap_or_else(|problems| panic!("{problems}"))
+}
+
+/// Seats that took part over seats entitled, in the last stage.
+fn measured(scenario: &Scenario) -> f64 {
+    let (mut latest, mut sums) = ((0, 0), (0, 0));
+    for replicate in 0..4 {
+        let mut sim = Simulation::new(scenario, replicate);
+        while sim.step() {
+            for event in sim.events() {
+                match *event {
+                    Event::TookPart(_, part, all) => latest = (part, all),
+                    Event::StageEnded(_, stage, _) if stage.idx() + 1 == scenario.kinds[0].route.len() => {
+                        sums = (sums.0 + latest.0, sums.1 + latest.1);
+                    }
+                    _ => {}
+                }
+            }
+        }
+    }
+    f64::from(sums.0) / f64::from(sums.1)
+}
+
+const WEEK: &str = "vote = { body = 'assembly', period = '7 days' }";
+const MEETING: &str = "vote = { body = 'assembly' }";
+
+#[test]
+fn as_many_take_part_as_is_set_whatever_the_window_and_whatever_came_before() {
+    let review = "optimistic = { body = 'assembly', window = '3 days', objections = { seats = 100 } }";
+    for stages in [
+        &["vote = { body = 'assembly', period = '1 day' }"] as &[&str],
+        &["vote = { body = 'assembly', period = '60 days' }"],
+        &[review],
+        &[MEETING],
+        &[review, WEEK],
+        &[&format!("{MEETING}\non_block = 'continue'"), WEEK],
+    ] {
+        for turnout in [0.05, 0.4, 1.0] {
+            let found = measured(&with(stages, "people.members.turnout", &turnout.to_string()).0);
+            assert!((found - turnout).abs() < 0.02, "{found} for {turnout} in {stages:?}");
+        }
+    }
+    assert!(measured(&with(&[WEEK], "people.members.turnout", "0").0) <= 0.0);
+}
+
+#[test]
+fn in_rounds_it_is_the_share_that_hands_in_a_ballot() {
+    for name in ["approval_choice", "quadratic_funding"] {
+        let plain = Scenario::load(format!("scenarios/mechanisms/{name}.toml")).expect("a shipped scenario");
+        let sets: Vec<_> =
+            plain.groups.iter().map(|group| (format!("people.{}.turnout", group.name), "0.4".to_owned())).collect();
+        let found = measured(&Scenario::parse_with(name, &plain.resolved, &sets).expect("it may be set").0);
+        // Proposers come in any case.
+        assert!((0.35..0.55).contains(&found), "{found} in {name}");
+    }
+}
+
+#[test]
+fn a_setting_that_cannot_tell_is_warned_of() {
+    let warns = |stages: &[&str], path, words| with(stages, path, "0.5").1.iter().any(|found| found.message.contains(words));
+    assert!(warns(&[WEEK], "people.staff.turnout", "neither meets nor"));
+    assert!(!warns(&[WEEK], "people.members.turnout", "neither meets nor"));
+    assert!(warns(&[MEETING], "bodies.assembly.meets.attendance", "every member has a `turnout`"));
+}
