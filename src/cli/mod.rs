@@ -28,6 +28,7 @@ mod results;
 mod run;
 mod scenario;
 mod sensitivity;
+mod stages;
 mod stress;
 mod summarize;
 mod sweep;

@@ -25,11 +25,15 @@ column means), the scenario with every default written out, pictures, and a mani
 scenario, seed and number of replicates give the same bytes, whatever the machine does: threads,
 interruptions and order change nothing.
 
+What each rule did is a table by kind and stage, with a sentence on what stands out; stages.csv has
+its sums over all runs. Somebody turned a stage if it would have led elsewhere had they stayed away.
+
 Where the scenario names the rule that its question is about, as in
 `without = \"decisions.operational.route.review\"`, the same replicates are lived without it too: the
 answer comes first, and without.csv has what differs, by metric.
 
-With --json: {scenario, seed, replicates, model_version, runs_failed,
+With --json: {scenario, seed, replicates, model_version, runs_failed, stands_out,
+  stages: [{the columns of stages.csv}],
   metrics: {id: {n, mean, sd, low, high, method}}}, or {error: {place, found, expected, hint}}.";
 
 /// Run a scenario many times and sum up what happened

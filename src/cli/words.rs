@@ -2,10 +2,11 @@
 
 use super::answer::answer;
 use super::figures::{aligned, count, full, is_percent, suffix, value};
+use super::stages;
 use super::telling::wrapped;
 use crate::experiment::RunResults;
 use crate::folder::Finding;
-use crate::metrics::{Column, Topic, Unit};
+use crate::metrics::{Column, StageTotals, Topic, Unit};
 use crate::runs::MODEL_VERSION;
 use crate::scenario::Scenario;
 use crate::stats::{Interval, Method, Paired, Summary};
@@ -43,6 +44,7 @@ pub fn in_words(finished: &RunResults, scenario: &Scenario, again: &str, all: bo
     let first = |metric: &Column| metric.is_headline && (attacked || metric.topic != Topic::Theft);
     let told = plain.clone().filter(|finding| all || first(&finding.metric));
     text += &by_question(told.clone().map(|finding| (finding.metric.topic, row(finding, finished))).collect());
+    text += &stages::in_words(scenario, &finished.stages);
     text += "\n";
     if !all {
         let (n, of) = (told.count(), plain.count());
@@ -113,13 +115,15 @@ fn interval(unit: Unit, summary: &Summary) -> String {
 }
 
 /// The summary as one object.
-pub fn as_json(finished: &RunResults, scenario: &Scenario) -> impl Serialize {
+pub fn as_json<'a>(finished: &'a RunResults, scenario: &'a Scenario) -> impl Serialize {
     RunJson {
         scenario: &scenario.name,
         seed: in_json(scenario.seed),
         replicates: finished.runs.total(),
         model_version: MODEL_VERSION,
         metrics: InOrder(|| finished.findings.iter().map(|found| (&found.metric.id, numbers(found.summary.as_ref())))),
+        stages: &finished.stages,
+        stands_out: stages::stands_out(scenario, &finished.stages),
         runs_failed: finished.runs.failed(),
     }
 }
@@ -137,6 +141,8 @@ struct RunJson<'a, M> {
     replicates: u64,
     model_version: &'a str,
     metrics: M,
+    stages: &'a [StageTotals],
+    stands_out: Option<String>,
     runs_failed: u64,
 }
 

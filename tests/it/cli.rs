@@ -146,7 +146,7 @@ fn a_run_leaves_a_folder_with_nothing_half_done_in_it() {
     ] {
         assert!(text.contains(part), "`{part}` in\n{text}");
     }
-    let mut expected = vec!["columns.csv", "runs.csv", "scenario.toml", "series.csv", "summary.csv", "without.csv"];
+    let mut expected = vec!["columns.csv", "runs.csv", "scenario.toml", "series.csv", "stages.csv", "summary.csv", "without.csv"];
     if cfg!(feature = "plots") {
         let pictures = [
             "plots/delay_and_errors.png",
@@ -604,7 +604,10 @@ fn json_has_the_shape_that_the_help_promises() {
     let object: Value = serde_json::from_str(&stdout(&output)).expect("one object");
     let keys =
         |value: &Value| value.as_object().map(|object| object.keys().cloned().collect::<Vec<String>>()).unwrap_or_default();
-    assert_eq!(keys(&object), shape(&["metrics", "model_version", "replicates", "runs_failed", "scenario", "seed"]));
+    assert_eq!(
+        keys(&object),
+        shape(&["metrics", "model_version", "replicates", "runs_failed", "scenario", "seed", "stages", "stands_out"])
+    );
     assert_eq!((&object["seed"], &object["replicates"]), (&"18446744073709551615".into(), &24.into()));
     for column in columns(&place).all() {
         let id = &column.id;

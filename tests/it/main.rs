@@ -45,6 +45,7 @@ mod robust;
 mod scenario;
 mod sensitivity;
 mod series;
+mod stages;
 mod stress;
 mod summarize;
 mod sweep;

@@ -21,6 +21,7 @@ mod pull;
 mod quality;
 mod record;
 mod society;
+mod stages;
 mod throughput;
 mod weights;
 
@@ -31,6 +32,7 @@ pub use pivots::Pivots;
 pub use pull::Pull;
 pub use record::Record;
 pub use society::Society;
+pub use stages::{StageCounts, StageLedger, StageTotals};
 pub use weights::Weights;
 
 use folkmoot_base::stats::Kind;

@@ -7,7 +7,7 @@ use super::standing::Slot;
 use crate::event::Event;
 use crate::reuse::Reuse;
 use folkmoot_base::rules::route::Stage;
-use folkmoot_base::rules::{Asks, Count, Side, turnout};
+use folkmoot_base::rules::{Asks, Count, Side, Verdict, turnout};
 use folkmoot_base::units::{ProposalId, Ratio, StageId};
 
 /// What a stage came to when it ended, as its rule counted it.
@@ -25,6 +25,8 @@ pub struct Closing {
     pub electorate: Side,
     /// Turnout that was usual until then.
     pub usual_turnout: Ratio,
+    /// Whether patience ran out before the rule had an answer.
+    pub expired: bool,
 }
 
 /// How many usually take part, and what the stages came to that ended today.
@@ -87,8 +89,11 @@ impl World<'_> {
         let proposal = self.standings[slot.idx()].proposal;
         let Sitting { stage: id, count, objections, electorate, .. } = *self.sitting(slot);
         let row = self.row_of_kind(proposal, id);
+        let verdict = || stage.mechanism.verdict(&self.facts(&self.standings[slot.idx()], &self.sitting(slot).groups));
+        let is_late = stage.lapses_after.is_some_and(|patience| self.now.since(self.sitting(slot).opened) >= patience);
+        let expired = is_late && verdict() == Verdict::Open;
         let Participation { usual, closings } = &mut self.participation;
-        closings.push(Closing { proposal, stage: id, count, objections, electorate, usual_turnout: usual[row] });
+        closings.push(Closing { proposal, stage: id, count, objections, electorate, usual_turnout: usual[row], expired });
         if stage.mechanism.asks() == Asks::Ballot {
             let cast = Ratio::new(count.cast().weight.0, electorate.weight.0);
             usual[row] = turnout::next_usual(usual[row], cast.unwrap_or(Ratio { num: 0, den: 1 }));

@@ -48,6 +48,15 @@ impl Queues {
 }
 
 impl World<'_> {
+    /// Between two ticks: proposals that a stage has not let in, because it was full or their period has not begun.
+    pub fn queued(&self) -> impl Iterator<Item = (ProposalId, StageId)> {
+        let is_held = |opening: &&Opening| {
+            let stage = &self.scenario.kinds[self.kind_of(opening.proposal).idx()].route[opening.stage.idx()];
+            opening.at < self.now || opening.paced && stage.one_per.is_some()
+        };
+        self.queues.openings.iter().filter(is_held).map(|opening| (opening.proposal, opening.stage))
+    }
+
     /// Opens the stages that are due, in the order in which they were asked for, and says whether there were any.
     pub(in crate::world) fn open_due(&mut self) -> bool {
         let (mut at, mut any) = (0, false);

@@ -7,11 +7,12 @@ use crate::error::Error;
 use crate::export::{finish, sweep};
 use crate::folder::{
     Axes, Claim, Counts, Earlier, Finding, Folder, Format, Manifest, Mode, Rows, State, add_parquet, columns, forms, read_back,
-    refuse_format, refuse_missing_raw, refuse_more, write_parquet,
+    refuse_format, refuse_missing_raw, refuse_more, stages, write_parquet,
 };
 use crate::plan::{Plan, SCENARIO, Schedule};
 use crate::runs::{Identity, Order, Pool, Run, Stopwatch};
 use folkmoot_base::stats::Paired;
+use folkmoot_model::metrics::StageTotals;
 use folkmoot_model::scenario::Scenario;
 use std::path::{Path, PathBuf};
 use std::sync::atomic::AtomicBool;
@@ -84,6 +85,8 @@ pub struct RunResults {
     pub runs: Counts,
     /// One per metric, in their order.
     pub findings: Vec<Finding>,
+    /// What each stage of each kind did.
+    pub stages: Vec<StageTotals>,
     /// What differs without the rule that the question is about, by metric; empty where it is about none.
     pub differences: Vec<(String, Paired)>,
     /// Why pictures are missing, if any are.
@@ -129,7 +132,13 @@ pub fn conduct(
             let (runs, findings) = (manifest.runs, read_back(&folder, request.scenario)?);
             add_parquet(&folder, manifest, how.format, &Axes::new())?;
             let differences = other.map_or(Ok(Vec::new()), |_| differences(&folder))?;
-            return Ok(Conclusion::Already(RunResults { runs, findings, differences, undrawn: None }));
+            return Ok(Conclusion::Already(RunResults {
+                runs,
+                findings,
+                stages: stages::read(&folder)?,
+                differences,
+                undrawn: None,
+            }));
         }
     };
     let how = How { format: asked.0, raw: asked.1, ..how };
@@ -156,7 +165,7 @@ pub fn conduct(
     let runs = rows.counts();
     let Some((findings, undrawn)) = findings else { return Ok(Conclusion::Stopped(runs)) };
     let differences = other.map_or(Ok(Vec::new()), |_| differences(&folder))?;
-    Ok(Conclusion::Finished(RunResults { runs, findings, differences, undrawn }))
+    Ok(Conclusion::Finished(RunResults { runs, findings, stages: stages::read(&folder)?, differences, undrawn }))
 }
 
 /// Who works, who listens, and who may end it.

@@ -2,9 +2,9 @@
 
 use super::sweep::{Ending, finish_raw, tell};
 use crate::error::Error;
-use crate::folder::{Finding, Rows, series, summary};
+use crate::folder::{Finding, Rows, STAGES, series, stages, summary};
 
-/// Writes `summary.csv`, `series.csv`, the course of every run if it is wanted, and the pictures of a finished experiment, whose plan
+/// Writes `summary.csv`, `stages.csv`, `series.csv`, the course of every run if it is wanted, and the pictures of a finished experiment, whose plan
 /// has one point; `order` holds the point of each row. Gives the answers, and why pictures are missing if any are: no number waits for
 /// them.
 ///
@@ -16,6 +16,7 @@ pub fn finish(ending: &Ending, rows: &Rows, order: &[u32]) -> Result<(Vec<Findin
     let answers = || plan.columns.iter().zip(&told.points[0]);
     let findings: Vec<Finding> = answers().map(|(column, answer)| answer.about(column)).collect();
     folder.write("summary.csv", &summary::to_csv(answers()))?;
+    folder.write(STAGES, &stages::to_csv(&plan.base, rows)?)?;
     let spreads = series::series(rows, threads)?;
     folder.write("series.csv", &series::to_csv(&spreads))?;
     #[cfg(feature = "plots")]

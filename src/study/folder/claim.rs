@@ -14,7 +14,7 @@
 use super::earlier::EARLIER;
 use super::manifest::{MANIFEST, Manifest, State};
 use super::ours::{self, DERIVED, Hashes, OTHERS};
-use super::{CHECKPOINT, SUMMARY, WITHOUT, atomic, rows};
+use super::{CHECKPOINT, STAGES, SUMMARY, WITHOUT, atomic, rows};
 use crate::error::{Error, refusal};
 use crate::runs::{Identity, MODEL_VERSION, identity};
 use std::fs::{self, File, TryLockError};
@@ -73,7 +73,7 @@ impl Folder {
         let Some(manifest) = manifest else { return Ok(Claim::Start(folder)) };
         refuse_others(path, &manifest, identity, replicates)?;
         if manifest.status == State::Complete && manifest.runs.total() == replicates && !manifest.is_to_go_on() {
-            folder.refuse_changed(!manifest.changed(path, &[rows::RUNS, SUMMARY, WITHOUT])?.is_empty())?;
+            folder.refuse_changed(!manifest.changed(path, &[rows::RUNS, STAGES, SUMMARY, WITHOUT])?.is_empty())?;
             return Ok(Claim::Done(folder, manifest));
         }
         // Finished results are made anew; pictures that somebody took away are not missed.

@@ -34,7 +34,7 @@ pub fn record_len(n_values: usize) -> usize {
 /// The fields of a run's record.
 pub fn fields(run: &Run) -> Vec<u64> {
     let status = Status::ALL.iter().position(|&status| status == run.status).expect("every status is listed");
-    let values = run.metrics.iter().chain(&run.series).map(|value| value.unwrap_or(f64::NAN).to_bits());
+    let values = run.metrics.iter().chain(&run.series).chain(&run.stages).map(|value| value.unwrap_or(f64::NAN).to_bits());
     [run.point as u64, run.replicate, status as u64].into_iter().chain(values).collect()
 }
 
@@ -62,10 +62,18 @@ pub fn whole(words: &[u64]) -> Option<&[u64]> {
 pub fn head_of(fields: &[u64]) -> Option<Run> {
     let status = *Status::ALL.get(usize::try_from(*fields.get(2)?).ok()?)?;
     let point = usize::try_from(fields[0]).ok()?;
-    Some(Run { point, replicate: fields[1], status, metrics: Vec::new(), series: Vec::new(), note: String::new() })
+    Some(Run {
+        point,
+        replicate: fields[1],
+        status,
+        metrics: Vec::new(),
+        series: Vec::new(),
+        stages: Vec::new(),
+        note: String::new(),
+    })
 }
 
-/// The run of the fields of a record without its checksum.
+/// The run of the fields of a record without its checksum; all that follows its metrics stands as its series.
 pub fn run_of(fields: &[u64], n_metrics: usize) -> Option<Run> {
     let head = head_of(fields)?;
     let known = |bits: &u64| Some(f64::from_bits(*bits)).filter(|value| !value.is_nan());
@@ -110,7 +118,7 @@ mod tests {
 
     fn run() -> Run {
         let (metrics, series) = (vec![Some(1.5), None], vec![Some(-2.0), None, Some(0.1)]);
-        Run { point: 2, replicate: 9, status: Status::NonFinite, metrics, series, note: String::new() }
+        Run { point: 2, replicate: 9, status: Status::NonFinite, metrics, series, stages: Vec::new(), note: String::new() }
     }
 
     #[test]

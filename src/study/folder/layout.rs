@@ -6,6 +6,7 @@ use super::journal::{self, HEAD};
 use super::number::{cell, push_cell};
 use crate::runs::{Dates, Run, Status, identity};
 use folkmoot_model::metrics::Column;
+use std::ops::Range;
 
 /// The shape of a row.
 #[derive(Clone, Debug)]
@@ -18,6 +19,8 @@ pub struct Layout {
     pub dated: Vec<String>,
     /// Their values of a run, at most: points that end earlier have fewer dates.
     pub n_series: usize,
+    /// Values of a run that tell what its stages did; they come last.
+    pub n_stage_values: usize,
     /// First line of the table.
     pub header: String,
 }
@@ -35,7 +38,7 @@ pub struct Stem {
 
 /// A run as the files take it.
 pub struct Entry {
-    /// The run; its series is in the fields alone.
+    /// The run; its series and stages are in the fields alone.
     pub run: Run,
     /// Its line of the table.
     pub line: String,
@@ -59,7 +62,7 @@ impl Layout {
     /// The shape of the rows of some points.
     pub fn new(stems: Vec<Stem>, n_metrics: usize, dated: Vec<String>, header: String) -> Layout {
         let n_series = dated.len() * stems.iter().map(|stem| stem.dates.len()).max().unwrap_or(0);
-        Layout { stems, n_metrics, dated, n_series, header }
+        Layout { stems, n_metrics, dated, n_series, n_stage_values: 0, header }
     }
 
     /// The line of a run.
@@ -81,8 +84,9 @@ impl Layout {
     /// Whoever runs it does this too: one thread writes for all, and text costs more than writing it.
     pub fn entry(&self, mut run: Run) -> Entry {
         run.series.resize(self.n_series, None);
+        run.stages.resize(self.n_stage_values, None);
         let (line, fields) = (self.row(&run), journal::fields(&run));
-        run.series = Vec::new();
+        (run.series, run.stages) = (Vec::new(), Vec::new());
         Entry { run, line, fields }
     }
 
@@ -104,7 +108,12 @@ impl Layout {
 
     /// All values of a run.
     pub fn n_values(&self) -> usize {
-        self.n_metrics + self.n_series
+        self.series().end + self.n_stage_values
+    }
+
+    /// Where among them those at reporting dates are.
+    pub fn series(&self) -> Range<usize> {
+        self.n_metrics..self.n_metrics + self.n_series
     }
 
     /// What a row belongs to, and its values.

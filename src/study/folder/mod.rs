@@ -5,7 +5,7 @@
 //!   scenario.toml   the scenario, every default written out            series.csv    spread over replicates at each date
 //!   columns.csv     every column of every file, with its unit          summary.csv   one row per metric, with interval
 //!   timing.csv      how long it took                                   plots/        pictures
-//!                                                                      series_raw.csv  one row per run and date, if asked for
+//!   stages.csv      what each stage did                                series_raw.csv  one row per run and date, if asked for
 //!                                                                      without.csv     what differs without a rule, if one is named
 //! ```
 //!
@@ -33,6 +33,7 @@ pub(crate) mod pooled;
 pub(crate) mod raw;
 mod rows;
 pub(crate) mod series;
+pub(crate) mod stages;
 mod stems;
 pub(crate) mod summary;
 pub(crate) mod table;
@@ -49,7 +50,7 @@ pub use earlier::{Earlier, Lookup};
 pub use format::{Axes, Format, Holds, add_parquet, axes_for, forms, refuse as refuse_format, write_parquet};
 pub use layout::{Entries, Entry, Layout, Stem};
 pub use manifest::{BUILD, Build, Counts, MANIFEST, Manifest, Part, State, SweepNote};
-pub use names::{CHECKPOINT, CONTRASTS, Kind, POINTS, SEED, SENSITIVITY, SETTINGS, SUMMARY, WITHOUT};
+pub use names::{CHECKPOINT, CONTRASTS, Kind, POINTS, SEED, SENSITIVITY, SETTINGS, STAGES, SUMMARY, WITHOUT};
 pub use number::cell;
 pub use raw::{RAW, header as raw_header, refuse_missing as refuse_missing_raw};
 pub use rows::{RUNS, Rows};

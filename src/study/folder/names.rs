@@ -3,6 +3,9 @@
 /// The table of a result folder: without the rule, and with it.
 pub const WITHOUT: &str = "without.csv";
 
+/// The table of what each stage did.
+pub const STAGES: &str = "stages.csv";
+
 /// The table of settings of levers.
 pub const SETTINGS: &str = "settings.csv";
 

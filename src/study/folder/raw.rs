@@ -32,7 +32,7 @@ pub fn write(folder: &Folder, rows: &Rows, order: &[u32], threads: &ThreadPool) 
     folder.fill(RAW, |file| {
         let mut out = BufWriter::new(file);
         let mut wrong = out.write_all(header(layout).as_bytes()).err();
-        rows.each_part(&(layout.n_metrics..layout.n_values()), |first, values| {
+        rows.each_part(&layout.series(), |first, values| {
             let heads: std::io::Result<Vec<String>> = table.by_ref().take(values[0].len()).map(|line| line.map(head)).collect();
             let heads = heads.unwrap_or_else(|error| {
                 wrong.get_or_insert(error);

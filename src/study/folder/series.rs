@@ -62,7 +62,7 @@ pub fn series(rows: &Rows, threads: &ThreadPool) -> Result<Vec<Spread>, Error> {
     let layout = rows.layout();
     let mut places = layout.stems[0].dates.days().flat_map(|day| layout.dated.iter().map(move |id| (day, id.clone())));
     let mut spreads = Vec::new();
-    rows.each_column(layout.n_metrics..layout.n_values(), |group| {
+    rows.each_column(layout.series(), |group| {
         let places: Vec<(f64, String)> = places.by_ref().take(group.len()).collect();
         let one = |(values, (day, metric)): (&Vec<f64>, (f64, String))| spread(day, metric, values);
         spreads.extend(threads.install(|| group.par_iter().zip(places).map(one).collect::<Vec<Spread>>()));

@@ -70,6 +70,8 @@ pub struct Plan {
     pub reported: Vec<usize>,
     /// Numbers of those among them that are followed over time, where the experiment says `report_every`.
     pub dated: Vec<usize>,
+    /// Whether runs count what each stage does: those of one scenario do, those of a sweep do not.
+    pub counts_stages: bool,
     /// What is wanted at the end.
     pub asked: Analysis,
     /// SHA-256 of all that decides which runs there are but their number.
@@ -130,7 +132,7 @@ impl Plan {
         let (values, texts) = (Vec::new(), Vec::new());
         let point = Point { id, values, texts, lever: 0, world: 0, places, scenario: scenario.clone() };
         let plan = Plan::without_points(scenario.clone(), Replicates::Fixed(replicates));
-        Plan { points: vec![point], rows: vec![0], columns, dated, hash, ..plan }
+        Plan { points: vec![point], rows: vec![0], columns, dated, counts_stages: true, hash, ..plan }
     }
 
     fn without_points(base: Scenario, replicates: Replicates) -> Plan {
@@ -146,6 +148,7 @@ impl Plan {
             columns: Vec::new(),
             reported: Vec::new(),
             dated: Vec::new(),
+            counts_stages: false,
             asked: Analysis::default(),
             hash: String::new(),
             copies: [String::new(), String::new()],

@@ -3,7 +3,7 @@
 use super::Stopwatch;
 use folkmoot_model::engine::Simulation;
 use folkmoot_model::event::Event;
-use folkmoot_model::metrics::{Columns, Record};
+use folkmoot_model::metrics::{Columns, Record, StageLedger};
 use folkmoot_model::scenario::{Scenario, overflows};
 use folkmoot_model::world::World;
 use serde::{Deserialize, Serialize};
@@ -57,6 +57,8 @@ pub struct Run {
     pub metrics: Vec<Option<f64>>,
     /// One value per reporting date and series metric, date by date.
     pub series: Vec<Option<f64>>,
+    /// What its stages did, as [`StageLedger::values`]; empty unless [`Worker::with_stages`] asks.
+    pub stages: Vec<Option<f64>>,
     /// What to tell a person of a failed run; empty otherwise.
     pub note: String,
 }
@@ -105,6 +107,7 @@ pub struct Worker<'s> {
     /// The same for the metrics that are kept, where not all are.
     selection: Option<Vec<Option<usize>>>,
     limit: Option<Duration>,
+    counts_stages: bool,
     scratch: Option<Scratch<'s>>,
 }
 
@@ -147,7 +150,7 @@ impl<'s> Worker<'s> {
     pub fn new(scenario: &'s Scenario, stop: &'s AtomicBool) -> Worker<'s> {
         let columns = Columns::of(scenario);
         let dated = columns.all().enumerate().filter(|(_, column)| column.has_series()).map(|(number, _)| Some(number)).collect();
-        Worker { scenario, columns, stop, dated, selection: None, limit: None, scratch: None }
+        Worker { scenario, columns, stop, dated, selection: None, limit: None, counts_stages: false, scratch: None }
     }
 
     /// The same without values at reporting dates.
@@ -169,6 +172,12 @@ impl<'s> Worker<'s> {
         Worker { selection: Some(numbers), ..self }
     }
 
+    /// The same, counting what each stage does or not.
+    #[must_use]
+    pub fn with_stages(self, counts_stages: bool) -> Worker<'s> {
+        Worker { counts_stages, ..self }
+    }
+
     /// The same with at most so much time for each run. The clock is read after every tick: one that has begun is not cut short.
     #[must_use]
     pub fn with_limit(self, limit: Option<Duration>) -> Worker<'s> {
@@ -188,6 +197,7 @@ impl<'s> Worker<'s> {
             status: Status::Ok,
             metrics: vec![None; self.columns.all().len()],
             series: vec![None; self.dated.len() * Dates::of(self.scenario).len()],
+            stages: Vec::new(),
             note: String::new(),
         };
         let mut run = guarded(&blank, |run| self.simulate(run, watch))?;
@@ -214,7 +224,9 @@ impl<'s> Worker<'s> {
         let every = self.scenario.report_every.0.max(1);
         let mut series = run.series.iter_mut();
         let mut ticks = 0;
+        let mut ledger = self.counts_stages.then(|| StageLedger::new(self.scenario));
         while scratch.step() {
+            ledger.iter_mut().for_each(|ledger| ledger.observe(scratch.simulation.world()));
             watch(scratch.simulation.world(), scratch.simulation.events());
             ticks += 1;
             if ticks % every == 0 || ticks == self.scenario.horizon.0 {
@@ -234,6 +246,8 @@ impl<'s> Worker<'s> {
             }
         }
         self.columns.all().zip(&mut run.metrics).for_each(|(column, value)| *value = column.value(&scratch.record));
+        let counts = ledger.map(|ledger| ledger.values(scratch.simulation.world())).unwrap_or_default();
+        run.stages = counts.into_iter().map(|n| Some(n as f64)).collect();
         self.scratch = Some(scratch);
         Some(self.bad_value(run).map_or((Status::Ok, String::new()), |note| (Status::NonFinite, note)))
     }
@@ -266,7 +280,15 @@ mod tests {
 
     /// A run of four metrics, and two values at each of two dates.
     fn blank() -> Run {
-        Run { point: 0, replicate: 3, status: Status::Ok, metrics: vec![None; 4], series: vec![None; 4], note: String::new() }
+        Run {
+            point: 0,
+            replicate: 3,
+            status: Status::Ok,
+            metrics: vec![None; 4],
+            series: vec![None; 4],
+            stages: Vec::new(),
+            note: String::new(),
+        }
     }
 
     #[test]

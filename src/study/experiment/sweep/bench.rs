@@ -62,5 +62,5 @@ fn bytes(point: &Point) -> f64 {
 pub fn worker<'p>(plan: &'p Plan, point: usize, stop: &'p AtomicBool) -> Worker<'p> {
     let Point { places, scenario, .. } = &plan.points[point];
     let own = |column: &usize| places.iter().position(|place| place == column);
-    Worker::new(scenario, stop).with_series(plan.dated.iter().map(own).collect())
+    Worker::new(scenario, stop).with_series(plan.dated.iter().map(own).collect()).with_stages(plan.counts_stages)
 }

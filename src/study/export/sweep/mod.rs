@@ -17,6 +17,7 @@ use crate::folder::columns::OF_SUMMARY;
 use crate::folder::{Folder, Layout, RAW, Rows, SEED, SERIES, Stem, column_names, csv_cell, layout, raw, summary, table};
 use crate::plan::{Plan, Point};
 use crate::runs::Dates;
+use folkmoot_model::metrics::StageLedger;
 use rayon::ThreadPool;
 
 /// The shape of the rows of a sweep.
@@ -25,7 +26,8 @@ pub fn layout(plan: &Plan) -> Layout {
     let axes: Vec<String> = plan.axes.iter().map(|axis| axis.path.clone()).collect();
     let header = layout::header(&plan.columns, &commas(&axes));
     let dated = plan.dated.iter().map(|&column| plan.columns[column].id.clone()).collect();
-    Layout::new(plan.points.iter().map(stem).collect(), plan.columns.len(), dated, header)
+    let n_stage_values = if plan.counts_stages { StageLedger::n_values(&plan.base) } else { 0 };
+    Layout { n_stage_values, ..Layout::new(plan.points.iter().map(stem).collect(), plan.columns.len(), dated, header) }
 }
 
 fn commas(cells: &[String]) -> String {

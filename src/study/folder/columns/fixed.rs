@@ -22,7 +22,7 @@ pub fn column_names(columns: &'static [Definition]) -> impl Iterator<Item = Stri
 /// Unit and range of what is told in those of the metric.
 const ANY: &str = "of the metric";
 const SHARE: [&str; 2] = ["share", "0 to 1"];
-const COUNT: [&str; 2] = ["count", "whole, 0 and up"];
+pub const COUNT: [&str; 2] = ["count", "whole, 0 and up"];
 const TEXT: [&str; 2] = ["", "text"];
 const METRIC: [&str; 2] = [ANY, ANY];
 
@@ -96,6 +96,22 @@ pub const OF_SUMMARY: &[Definition] = &[
     number("q50_high", METRIC, "Upper end of the 95 % interval of the median, between order statistics."),
     number("q75", METRIC, "75 % of these are below."),
     number("q95", METRIC, "95 % of these are below."),
+];
+
+/// What a stage did, before its counts.
+pub const OF_STAGES: &[Definition] = &[
+    key("kind", TEXT, "Kind of decision."),
+    key("stage", TEXT, "Stage of its route."),
+    number("runs", COUNT, "Runs that reached their end; every count of the row is a sum over them."),
+    number("days_mean", ["days", "0 and up"], "Mean time from the day on which the stage opened to that on which it ended."),
+    number(
+        "turned_by_one",
+        COUNT,
+        "Endings that would have led elsewhere had one member other than the proposer stayed away. Empty where nobody is asked, \
+         proposals are decided together, or the stage may end before all have spoken.",
+    ),
+    note("top_group", "The group without which most endings would have led elsewhere; the first of equals."),
+    number("turned_by_top_group", COUNT, "Those endings."),
 ];
 
 /// What a setting may come to, whatever the world.

@@ -3,16 +3,18 @@
 
 mod fixed;
 
-pub use fixed::{OF_BOXES, OF_CONTRASTS, OF_PEELING, OF_RUNS, OF_SERIES, OF_SUMMARY, OF_WITHOUT, OF_WORST, column_names};
+pub use fixed::{
+    OF_BOXES, OF_CONTRASTS, OF_PEELING, OF_RUNS, OF_SERIES, OF_STAGES, OF_SUMMARY, OF_WITHOUT, OF_WORST, column_names,
+};
 
 use super::raw::RAW;
 use super::rows::RUNS;
 use super::series::SERIES;
-use super::{CONTRASTS, POINTS, SEED, SETTINGS, SUMMARY, WITHOUT, table};
+use super::{CONTRASTS, POINTS, SEED, SETTINGS, STAGES, SUMMARY, WITHOUT, table};
 use crate::plan::{AxisHead, Plan, Role};
-use fixed::{Definition, OF_RAW, OF_TIMING};
+use fixed::{COUNT, Definition, OF_RAW, OF_TIMING};
 use folkmoot_base::text::guarded;
-use folkmoot_model::metrics::{Better, Column, Columns, Unit};
+use folkmoot_model::metrics::{Better, Column, Columns, StageCounts, Unit};
 use folkmoot_model::scenario::{Scale, Scenario, quantity};
 
 /// The file's name.
@@ -82,6 +84,8 @@ pub fn columns(scenario: &Scenario, raw: bool) -> Vec<u8> {
     for (file, part) in [(RUNS, OF_RUNS), (SERIES, OF_SERIES), (SUMMARY, OF_SUMMARY), (TIMING, OF_TIMING)] {
         rows.extend(fixed(file, part));
     }
+    let count = |&(name, definition)| [STAGES, name, COUNT[0], "", definition, COUNT[1], "statistic"].map(str::to_owned);
+    rows.extend(fixed(STAGES, OF_STAGES).chain(StageCounts::COLUMNS.iter().map(count)));
     if !scenario.without.is_empty() {
         rows.extend(fixed(WITHOUT, OF_WITHOUT));
     }

@@ -1,0 +1,272 @@
+//! What each rule did: for every stage of every kind what came in, how it ended and why, how long it stayed, and who turned it.
+//!
+//! A proposal counts each time that it enters a stage after the warm-up: one that is revised or appealed comes in again, one that is
+//! handed to a successor in office does not. All numbers are whole, so that their sums over runs are exact in any order.
+
+use crate::event::Event;
+use crate::scenario::Scenario;
+use crate::world::{Closing, World};
+use folkmoot_base::rules::{Asks, Ending, Facts, Stage};
+use folkmoot_base::units::{BodyId, ProposalId, StageId, Tick};
+use serde::Serialize;
+
+macro_rules! counts {
+    ($(#[doc = $doc:literal] $name:ident,)*) => {
+        /// What is counted of a stage.
+        #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+        pub struct StageCounts {
+            $(#[doc = $doc] pub $name: u64,)*
+        }
+
+        impl StageCounts {
+            /// Name and definition of each count.
+            pub const COLUMNS: &[(&str, &str)] = &[$((stringify!($name), $doc.trim_ascii()),)*];
+
+            /// The counts, in that order.
+            pub fn values(self) -> impl Iterator<Item = u64> {
+                [$(self.$name,)*].into_iter()
+            }
+
+            /// Takes them from numbers in that order; `None` if these end too soon.
+            pub fn take(values: &mut impl Iterator<Item = u64>) -> Option<StageCounts> {
+                Some(StageCounts { $($name: values.next()?,)* })
+            }
+        }
+    };
+}
+
+counts! {
+    /// Times that a proposal entered the stage after the warm-up: passed + stopped + lapsed + open. A revision or appeal enters anew.
+    came_in,
+    /// Of them harmful to the purpose.
+    came_in_harmful,
+    /// Of them good for the purpose; a proposal that is worth exactly nothing is neither.
+    came_in_good,
+    /// Accepted here; later stages may still stop them.
+    passed,
+    /// Of those passed, harmful ones.
+    passed_harmful,
+    /// Of those passed, good ones.
+    passed_good,
+    /// Stopped by somebody here; the route says whether they are then rejected, revised or passed up.
+    stopped,
+    /// Of those stopped, harmful ones.
+    stopped_harmful,
+    /// Of those stopped, good ones.
+    stopped_good,
+    /// Ended here without anybody having accepted or stopped them.
+    lapsed,
+    /// Of those lapsed, harmful ones.
+    lapsed_harmful,
+    /// Of those lapsed, good ones.
+    lapsed_good,
+    /// Still in the stage at the end of the run.
+    open,
+    /// Still waiting for their turn to enter it then (`at_a_time`, `one_per`); they have not come in.
+    queued,
+    /// Of those lapsed, for want of the quorum; without those on which enough voted, but no more for than against.
+    missed_quorum,
+    /// Of those stopped, with more for than against, but short of the majority that the rule asks for.
+    missed_majority,
+    /// Of those lapsed, still undecided when `lapses_after` ran out.
+    expired,
+    /// Meetings of the deciding body for which something waited in this stage.
+    meetings,
+    /// Of those meetings, without their quorum.
+    meetings_inquorate,
+}
+
+/// What a stage did in all runs together.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+pub struct StageTotals {
+    /// Name of the kind of decision.
+    pub kind: String,
+    /// Name of the stage.
+    pub stage: String,
+    /// Runs that are summed up.
+    pub runs: u64,
+    /// Mean time from the day on which it opened to that on which it ended, days; `None` if nothing ended.
+    pub days_mean: Option<f64>,
+    /// Endings that would have led elsewhere had one member other than the proposer stayed away; `None` where the rule does not tell.
+    pub turned_by_one: Option<u64>,
+    /// The group without which most endings would have led elsewhere, the first of equals; `None` if there is none.
+    pub top_group: Option<String>,
+    /// Those endings.
+    pub turned_by_top_group: Option<u64>,
+    /// Sums over the runs.
+    #[serde(flatten)]
+    pub counts: StageCounts,
+}
+
+/// The stages of one run so far. It is kept only where somebody asks for it.
+pub struct StageLedger<'s> {
+    /// By kind, the row of its first stage.
+    first: Vec<usize>,
+    accounts: Vec<StageAccount<'s>>,
+    /// By proposal.
+    stays: Vec<Option<Stay>>,
+}
+
+struct StageAccount<'s> {
+    stage: &'s Stage,
+    counts: StageCounts,
+    ticks: u64,
+    turned_by_one: u64,
+    /// By group.
+    turned: Vec<u64>,
+    /// By body, proposals that wait for its meeting.
+    agenda: Vec<u32>,
+}
+
+/// A proposal in a stage.
+#[derive(Clone, Copy)]
+struct Stay {
+    row: usize,
+    since: Tick,
+    meeting: Option<BodyId>,
+    is_turned: bool,
+}
+
+impl StageCounts {
+    /// Those that came in and are not open any more.
+    pub fn ended(&self) -> u64 {
+        self.passed + self.stopped + self.lapsed
+    }
+}
+
+impl StageTotals {
+    /// Every stage of every kind, from the sums of [`StageLedger::values`] over so many runs.
+    pub fn of(scenario: &Scenario, runs: u64, sums: &[u64]) -> Vec<StageTotals> {
+        let stages = scenario.kinds.iter().flat_map(|kind| kind.route.iter().map(move |stage| (&kind.name, stage)));
+        let totals = |((kind, stage), sums): ((&String, &Stage), &[u64])| {
+            let (rule, mut sums) = (&stage.mechanism, sums.iter().copied());
+            let (counts, ticks, by_one) = (StageCounts::take(&mut sums)?, sums.next()?, sums.next()?);
+            let tells = rule.tells_who_turned_it() && !rule.is_joint() && rule.asks() != Asks::Nothing;
+            let top = scenario.groups.iter().zip(sums).rev().max_by_key(|(_, n)| *n).filter(|(_, n)| tells && *n > 0);
+            let (top_group, turned_by_top_group) = top.map(|(group, n)| (group.name.clone(), n)).unzip();
+            let days_mean = (counts.ended() > 0).then(|| ticks as f64 * scenario.clock.days_per_tick() / counts.ended() as f64);
+            let (kind, stage, turned_by_one) = (kind.clone(), stage.name.clone(), tells.then_some(by_one));
+            Some(StageTotals { kind, stage, runs, days_mean, turned_by_one, top_group, turned_by_top_group, counts })
+        };
+        stages.zip(sums.chunks(values_per_stage(scenario))).filter_map(totals).collect()
+    }
+}
+
+impl<'s> StageLedger<'s> {
+    /// Before the first tick.
+    pub fn new(scenario: &'s Scenario) -> StageLedger<'s> {
+        let account = |stage| {
+            let (turned, agenda) = (vec![0; scenario.groups.len()], vec![0; scenario.bodies.len()]);
+            StageAccount { stage, counts: StageCounts::default(), ticks: 0, turned_by_one: 0, turned, agenda }
+        };
+        let (mut first, mut accounts) = (Vec::new(), Vec::new());
+        for kind in &scenario.kinds {
+            first.push(accounts.len());
+            accounts.extend(kind.route.iter().map(account));
+        }
+        StageLedger { first, accounts, stays: Vec::with_capacity(2 * scenario.demand.proposals() as usize + 64) }
+    }
+
+    /// How many [`StageLedger::values`] a run of this scenario has.
+    pub fn n_values(scenario: &Scenario) -> usize {
+        values_per_stage(scenario) * scenario.kinds.iter().map(|kind| kind.route.len()).sum::<usize>()
+    }
+
+    /// Takes in the tick that has just run.
+    pub fn observe(&mut self, world: &World) {
+        let today = Tick(world.now().0 - 1);
+        if today.0 < world.scenario().warm_up.0 {
+            return;
+        }
+        let mut closings = world.closings().iter();
+        for event in world.events() {
+            match *event {
+                Event::StageOpened(proposal, stage) => self.open(world, proposal, stage, today),
+                Event::StageEnded(_, _, ending) => {
+                    self.close(world, closings.next().expect("every ending has its closing"), ending, today);
+                }
+                Event::Decisive(party, proposal) if world.proposals().proposer()[proposal.idx()] != party => {
+                    if let Some(Some(stay)) = self.stays.get_mut(proposal.idx()) {
+                        stay.is_turned = true;
+                    }
+                }
+                Event::GroupDecisive(group, proposal) => {
+                    if let Some(Some(stay)) = self.stays.get(proposal.idx()) {
+                        self.accounts[stay.row].turned[group.idx()] += 1;
+                    }
+                }
+                Event::Met(body, _, is_quorate) => {
+                    for account in self.accounts.iter_mut().filter(|account| account.agenda[body.idx()] > 0) {
+                        account.counts.meetings += 1;
+                        account.counts.meetings_inquorate += u64::from(!is_quorate);
+                    }
+                }
+                _ => {}
+            }
+        }
+    }
+
+    /// All numbers of a run that has ended in this world, stage by stage.
+    pub fn values(mut self, world: &World) -> Vec<u64> {
+        self.stays.iter().flatten().for_each(|stay| self.accounts[stay.row].counts.open += 1);
+        for (proposal, stage) in world.queued() {
+            self.accounts[self.first[world.kind_of(proposal).idx()] + stage.idx()].counts.queued += 1;
+        }
+        let values = |own: StageAccount| own.counts.values().chain([own.ticks, own.turned_by_one]).chain(own.turned);
+        self.accounts.into_iter().flat_map(values).collect()
+    }
+
+    fn open(&mut self, world: &World, proposal: ProposalId, stage: StageId, today: Tick) {
+        let (table, at) = (world.proposals(), proposal.idx());
+        self.stays.resize(self.stays.len().max(at + 1), None);
+        if self.stays[at].is_some() {
+            return;
+        }
+        let source = &world.scenario().sources[table.source()[at].idx()];
+        let row = self.first[source.kind.idx()] + stage.idx();
+        let StageAccount { stage, counts, agenda, .. } = &mut self.accounts[row];
+        add([&mut counts.came_in, &mut counts.came_in_harmful, &mut counts.came_in_good], table.worth()[at]);
+        let meeting = stage.decider.body(source.body).filter(|_| stage.at_meeting);
+        meeting.iter().for_each(|body| agenda[body.idx()] += 1);
+        self.stays[at] = Some(Stay { row, since: today, meeting, is_turned: false });
+    }
+
+    fn close(&mut self, world: &World, closing: &Closing, ending: Ending, today: Tick) {
+        let Closing { proposal, count, electorate, usual_turnout, expired, .. } = *closing;
+        let Some(stay) = self.stays.get_mut(proposal.idx()).and_then(Option::take) else { return };
+        let StageAccount { stage, counts, ticks, turned_by_one, agenda, .. } = &mut self.accounts[stay.row];
+        stay.meeting.iter().for_each(|body| agenda[body.idx()] -= 1);
+        *ticks += u64::from(today.since(stay.since).0);
+        *turned_by_one += u64::from(stay.is_turned);
+        let gap = || stage.mechanism.gap(&Facts { count, usual_turnout, ..Facts::all_spoken(electorate) });
+        let is_wanted = count.yes.weight > count.no.weight;
+        let sums = match ending {
+            Ending::Pass => [&mut counts.passed, &mut counts.passed_harmful, &mut counts.passed_good],
+            Ending::Block => {
+                counts.missed_majority += u64::from(is_wanted && gap().is_some());
+                [&mut counts.stopped, &mut counts.stopped_harmful, &mut counts.stopped_good]
+            }
+            Ending::Lapse => {
+                // A quorum of ballots in favour is missed by what is voted down, too: that is not its doing.
+                let quorum = gap().filter(|gap| !expired && gap.among.is_none() && gap.had.weight < gap.needed);
+                let cast = count.cast();
+                let is_cause = quorum.is_some_and(|gap| is_wanted || gap.had.seats == cast.seats || cast.weight < gap.needed);
+                counts.missed_quorum += u64::from(is_cause);
+                counts.expired += u64::from(expired);
+                [&mut counts.lapsed, &mut counts.lapsed_harmful, &mut counts.lapsed_good]
+            }
+        };
+        add(sums, world.proposals().worth()[proposal.idx()]);
+    }
+}
+
+/// Its counts, its time, who turned it alone, and a number for each group.
+fn values_per_stage(scenario: &Scenario) -> usize {
+    StageCounts::COLUMNS.len() + 2 + scenario.groups.len()
+}
+
+fn add([all, harmful, good]: [&mut u64; 3], worth: f64) {
+    *all += 1;
+    *harmful += u64::from(worth < 0.0);
+    *good += u64::from(worth > 0.0);
+}
