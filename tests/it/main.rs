@@ -37,6 +37,7 @@ mod plot;
 mod power_at_rest;
 mod random;
 mod readme;
+mod reform;
 mod registers;
 mod registry;
 mod relations;

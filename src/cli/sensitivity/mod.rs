@@ -3,6 +3,7 @@
 mod folder;
 mod json;
 mod picture;
+mod rules;
 mod tornado;
 mod words;
 
@@ -22,6 +23,15 @@ Examples:
   folkmoot sensitivity output/morris --metric drained_share --metric exits
   folkmoot sensitivity partnership.toml          a scenario: what it hangs on that its author did not set
   folkmoot sensitivity partnership.toml --all    and on what its author did set
+  folkmoot sensitivity partnership.toml --rules  which rule should we change first?
+  folkmoot sensitivity partnership.toml --rules --metric drained_share    the same, against theft
+
+With --rules only rules change, one at a time: windows, quorums, majorities, seats that must object,
+limits, meetings, who may ask. The first --metric is the goal [default: decision_quality]. The six
+changes that seem best are measured on five times as many other runs. output/SCENARIO-rules gets
+sensitivity.csv (measure: final, screening; input and at: as --set takes them). With --json:
+{scenario, seed, replicates, model_version, text, metrics: [id], n_stalling, runs_failed, finalists
+  and screening: [{change: {words, edits}, effects: [{n, before, after, interval, is_gain}]}]}.
 
 Of a scenario, every number that the author left to a default (`folkmoot check --resolved` shows them)
 is halved and doubled, or moved as far towards it as the scenario allows, each alone and under the
@@ -100,6 +110,9 @@ pub struct Args {
     /// Vary the numbers of a scenario that its author set, too
     #[arg(long)]
     all: bool,
+    /// Change only the rules of a scenario, and tell which to change first
+    #[arg(long, conflicts_with = "all")]
+    rules: bool,
     /// Change the scenario at a dotted path first; may be given more than once
     #[arg(long = "set", value_name = "PATH=VALUE", value_parser = scenario::edit)]
     sets: Vec<Edit>,
@@ -120,7 +133,7 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
         }
         None => Ok(()),
     };
-    let of_scenario = [("--all", args.all), ("--set", !args.sets.is_empty())];
+    let of_scenario = [("--all", args.all), ("--rules", args.rules), ("--set", !args.sets.is_empty())];
     if args.target.is_dir() {
         let hint = "leave it out; of an experiment, which is then swept, and of a scenario it would mean something";
         only("a folder", &of_scenario, hint)?;
@@ -132,5 +145,5 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
         return folder::of_experiment(args);
     }
     only("a scenario", &[("--force", force)], "leave it out; table and picture are replaced anyway")?;
-    tornado::of_scenario(args)
+    if args.rules { rules::of_rules(args) } else { tornado::of_scenario(args) }
 }

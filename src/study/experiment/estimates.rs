@@ -1,8 +1,11 @@
 //! `sensitivity.csv`: every estimate of what an outcome depends on, one a row.
 
+use super::reform::Reforms;
 use super::sensitivity::Sensitivity;
 use super::tornado::Tornado;
 use crate::folder::{cell, table};
+use folkmoot_base::stats::Method;
+use folkmoot_model::metrics::{Column, Unit};
 use folkmoot_model::scenario::Parameter;
 
 /// Columns.
@@ -50,4 +53,24 @@ pub fn tornado(tornado: &Tornado, assumptions: &[Parameter]) -> Vec<u8> {
         })
     });
     table::csv(std::iter::once(HEADER.map(str::to_owned)).chain(rows))
+}
+
+/// The table of changes of rules, as that of a tornado: `input` and `at` are path and value, with ` | ` between several; `measure` is
+/// `final` (on fresh runs; the intervals of a metric hold together) or `screening` (each holds by itself, and the best are flattered).
+pub fn reforms(found: &Reforms, metrics: &[Column]) -> Vec<u8> {
+    let mut rows = vec![HEADER.map(str::to_owned)];
+    for (measure, reforms) in [("final", &found.finalists), ("screening", &found.screening)] {
+        for reform in reforms {
+            let (paths, values): (Vec<String>, Vec<String>) = reform.change.edits.iter().cloned().unzip();
+            for (metric, effect) in metrics.iter().zip(&reform.effects) {
+                let Some(effect) = effect else { continue };
+                let (low, high) = effect.interval.map(<(f64, f64)>::from).unzip();
+                let method = low.map_or("", |_| if metric.unit == Unit::YesNo { Method::Newcombe } else { Method::T }.name());
+                let [value, low, high] = [Some(effect.after - effect.before), low, high].map(cell);
+                let (input, at, n) = (paths.join(" | "), values.join(" | "), effect.n.to_string());
+                rows.push([metric.id.clone(), input, measure.to_owned(), value, low, high, method.to_owned(), n, at]);
+            }
+        }
+    }
+    table::csv(rows)
 }

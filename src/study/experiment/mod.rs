@@ -13,6 +13,7 @@ mod counterfactual;
 pub mod dead;
 pub mod estimates;
 pub mod origin;
+pub mod reform;
 pub mod sensitivity;
 pub mod sweep;
 pub mod tornado;

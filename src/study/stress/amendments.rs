@@ -37,6 +37,36 @@ impl Amendment {
     }
 }
 
+/// Which changes are drafted.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Reach {
+    /// Those that may keep an adversary out.
+    Safeguards,
+    /// Those too that make deciding easier.
+    BothWays,
+}
+
+/// Every change of one rule that is there, tighter or looser, with the scenario that it gives: people and adversary stay as they are.
+/// Another number is tried even where `check` warns of it.
+pub fn single_changes(scenario: &Scenario) -> Vec<(Amendment, Scenario)> {
+    let read = |edits: &[(String, String)]| Scenario::parse_with(&scenario.name, &scenario.resolved, edits).ok();
+    let Some((before, warnings)) = read(&[]) else { return Vec::new() };
+    let mut drafts = Vec::new();
+    for kind in &before.kinds {
+        let of = if before.kinds.len() > 1 { format!("for {} decisions, ", before.called(&kind.name)) } else { String::new() };
+        let own = of_stages(&before, kind, Reach::BothWays).into_iter();
+        drafts.extend(own.map(|draft| Amendment { words: format!("{of}{}", draft.words), ..draft }));
+    }
+    drafts.extend([of_meetings(&before, Reach::BothWays), of_admission(&before)].concat());
+    let mut known = std::collections::BTreeSet::from([before.resolved]);
+    let sound = |draft: Amendment| {
+        let (rules, own) = read(&draft.edits)?;
+        let is_number = draft.edits.iter().all(|(_, value)| value.trim_matches(['"', '%']).parse::<f64>().is_ok());
+        ((is_number || own.len() <= warnings.len()) && known.insert(rules.resolved.clone())).then_some((draft, rules))
+    };
+    drafts.into_iter().filter_map(sound).collect()
+}
+
 /// Every amendment that changes something, with the rules that it gives.
 ///
 /// * `ring`: the insiders of the worst hole. A body that is theirs is given no more to say.
@@ -44,11 +74,11 @@ pub fn all(scenario: &Scenario, ring: &InsidersFile) -> Vec<(Amendment, Scenario
     let Some((before, warnings)) = Amendment::default().apply(scenario) else { return Vec::new() };
     let mut drafts = of_admission(&before);
     for kind in &before.kinds {
-        let own = [of_kind(&before, kind), of_stages(&before, kind)].concat().into_iter();
+        let own = [of_kind(&before, kind), of_stages(&before, kind, Reach::Safeguards)].concat().into_iter();
         let of = if before.kinds.len() > 1 { format!("{} decisions: ", before.called(&kind.name)) } else { String::new() };
         drafts.extend(own.map(|draft| Amendment { words: format!("{of}{}", draft.words), ..draft }));
     }
-    drafts.extend([of_meetings(&before), last_stages(&before, ring)].concat());
+    drafts.extend([of_meetings(&before, Reach::Safeguards), last_stages(&before, ring)].concat());
     let mut known = std::collections::BTreeSet::from([before.resolved.clone()]);
     let sound = |draft: Amendment| {
         let (rules, _) = draft.apply(&before).filter(|(rules, own)| *own <= warnings && known.insert(rules.resolved.clone()))?;
@@ -124,7 +154,15 @@ const SAFEGUARDS: [(&str, &str, &str); 8] = [
     ("the others judge each objection", "judged_by", "\"other_members\""),
 ];
 
-fn of_stages(scenario: &Scenario, kind: &Kind) -> Vec<Amendment> {
+/// What else they may say, likewise.
+const ALTERNATIVES: [(&str, &str, &str); 4] = [
+    ("more yes than no is enough", "majority", "\"half\""),
+    ("it takes three fifths", "majority", "{ at_least = \"3/5\" }"),
+    ("it takes three quarters", "majority", "{ at_least = \"3/4\" }"),
+    ("there is no quorum", "quorum", NONE),
+];
+
+fn of_stages(scenario: &Scenario, kind: &Kind, reach: Reach) -> Vec<Amendment> {
     let mut drafts = Vec::new();
     let path = |at: usize, key: &str| format!("decisions.{}.route.{}.{key}", kind.name, kind.route[at].name);
     for (at, stage) in kind.route.iter().enumerate() {
@@ -138,10 +176,19 @@ fn of_stages(scenario: &Scenario, kind: &Kind) -> Vec<Amendment> {
             add("two requests at a time", path(at, "at_a_time"), "2");
             add("what is blocked is rejected", path(at, "on_block"), "\"reject\"");
         }
-        numbers(scenario, &rule).into_iter().for_each(|(words, path, value)| add(&words, path, &value));
+        let mut others = numbers(scenario, &rule, reach);
+        if reach == Reach::BothWays {
+            ALTERNATIVES.iter().for_each(|(words, key, value)| add(words, format!("{rule}{key}"), value));
+            // Half a majority is none.
+            others.retain(|(_, own, _)| !own.starts_with(&format!("{rule}majority")));
+            let is_of_stage = |own: &str| !own.starts_with(&rule) && !own.starts_with(&path(at, "when."));
+            others.extend(numbers(scenario, &path(at, ""), reach).into_iter().filter(|(_, own, _)| is_of_stage(own)));
+        }
+        others.into_iter().for_each(|(words, path, value)| add(&words, path, &value));
         // A limit is moved wherever it stands, or a gap would open.
         let Some(limit) = stage.guard.cost_above else { continue };
-        for new in [2, 10].map(|part| Money(limit.0 / part)) {
+        let higher = (reach == Reach::BothWays).then(|| Money(limit.0.saturating_mul(2)));
+        for new in [2, 10].map(|part| Money(limit.0 / part)).into_iter().chain(higher) {
             let guards = kind
                 .route
                 .iter()
@@ -161,12 +208,13 @@ fn of_stages(scenario: &Scenario, kind: &Kind) -> Vec<Amendment> {
     drafts
 }
 
-fn of_meetings(scenario: &Scenario) -> Vec<Amendment> {
+fn of_meetings(scenario: &Scenario, reach: Reach) -> Vec<Amendment> {
     let mut drafts = Vec::new();
     for body in scenario.bodies.iter().filter(|body| body.meets.is_some()) {
         let table = format!("{}.{}.meets.", if body.kind == BodyKind::Cell { "cells" } else { "bodies" }, body.name);
         let quorum = ("two thirds must be present".to_owned(), format!("{table}quorum"), "\"2/3\"".to_owned());
-        let rules = numbers(scenario, &table).into_iter().filter(|(_, path, _)| !path.ends_with(".attendance")).chain([quorum]);
+        let rules =
+            numbers(scenario, &table, reach).into_iter().filter(|(_, path, _)| !path.ends_with(".attendance")).chain([quorum]);
         let who = scenario.called(&body.name);
         drafts
             .extend(rules.map(|(words, path, value)| Amendment::new(format!("at meetings of the {who}, {words}"), path, value)));
@@ -174,14 +222,15 @@ fn of_meetings(scenario: &Scenario) -> Vec<Amendment> {
     drafts
 }
 
-/// Every number below a path, halved and doubled, and a count also with one more: words, path and value.
-fn numbers(scenario: &Scenario, below: &str) -> Vec<(String, String, String)> {
+/// Every number below a path, halved and doubled, and a count also with one more or, both ways, one less: words, path and value.
+fn numbers(scenario: &Scenario, below: &str, reach: Reach) -> Vec<(String, String, String)> {
     let mut all = Vec::new();
     for knob in knobs(&scenario.resolved, false).into_iter().filter(|knob| knob.path.starts_with(below)) {
         let found = knob.found.trim_matches('"');
         if found.starts_with(|c: char| c.is_ascii_digit()) {
             let one_more = found.parse::<u8>().ok().map(|count| (u32::from(count) + 1).to_string());
-            for other in knob.others.into_iter().chain(one_more) {
+            let one_less = found.parse::<u8>().ok().filter(|count| *count > 1 && reach == Reach::BothWays);
+            for other in knob.others.into_iter().chain(one_more).chain(one_less.map(|count| (count - 1).to_string())) {
                 let words = format!("{} {}, not {found}", called(&knob.path[below.len()..]), other.trim_matches('"'));
                 all.push((words, knob.path.clone(), other));
             }
@@ -199,6 +248,9 @@ fn called(key: &str) -> String {
         "approvals" => "the approvals needed are".to_owned(),
         "every" => "the time between two is".to_owned(),
         "slots" => "the items on an agenda are".to_owned(),
+        "judging" => "the time to judge an objection is".to_owned(),
+        "lapses_after" => "a proposal lapses after".to_owned(),
+        "at_a_time" => "the requests at a time are".to_owned(),
         "delay" => "the wait is".to_owned(),
         quorum if quorum.starts_with("quorum") && quorum.matches('.').count() < 2 => "the quorum is".to_owned(),
         key => format!("`{key}` is"),

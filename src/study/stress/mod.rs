@@ -22,7 +22,7 @@ mod search;
 mod space;
 mod verdict;
 
-pub use amendments::Amendment;
+pub use amendments::{Amendment, single_changes};
 pub use bounds::{Coalition, StageBound, bounds};
 pub use dials::two_digits;
 pub use episode::{Episode, Goal};

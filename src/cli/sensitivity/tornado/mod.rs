@@ -18,7 +18,7 @@ use std::path::Path;
 use std::process::ExitCode;
 
 /// Runs of each version, unless told otherwise: the same dice make few enough.
-const REPLICATES: u64 = 20;
+pub const REPLICATES: u64 = 20;
 
 /// Everything that is told.
 struct Report<'a> {
@@ -58,7 +58,8 @@ pub fn of_scenario(args: &Args) -> Result<ExitCode, Failure> {
     Ok(ExitCode::from(if report.found.failed > 0 { 3 } else { 0 }))
 }
 
-fn metrics(args: &Args, scenario: &Scenario) -> Result<Vec<String>, Failure> {
+/// The metrics that are named, all of which the scenario must have; or else the usual ones.
+pub fn metrics(args: &Args, scenario: &Scenario) -> Result<Vec<String>, Failure> {
     let columns = Columns::of(scenario);
     let known: Vec<&str> = columns.all().map(|column| column.id.as_str()).collect();
     if let Some(id) = args.metrics.iter().find(|id| !known.contains(&id.as_str())) {
@@ -71,7 +72,7 @@ fn metrics(args: &Args, scenario: &Scenario) -> Result<Vec<String>, Failure> {
 }
 
 /// Refuses a folder that holds anything but what this verb leaves, and what it kept of somebody's changes.
-fn refuse_strangers(out: &Path) -> Result<(), Failure> {
+pub fn refuse_strangers(out: &Path) -> Result<(), Failure> {
     let Ok(entries) = std::fs::read_dir(out) else { return Ok(()) };
     let mut names: Vec<String> = entries.flatten().map(|entry| entry.file_name().to_string_lossy().into_owned()).collect();
     names.sort();
@@ -87,8 +88,8 @@ fn refuse_strangers(out: &Path) -> Result<(), Failure> {
 }
 
 /// The line that gives the same: no threads, no folder.
-fn line(args: &Args, scenario: &Scenario, replicates: u64) -> String {
+pub fn line(args: &Args, scenario: &Scenario, replicates: u64) -> String {
     let file = args.target.file_name().unwrap_or_default().to_string_lossy();
     let line = Line::of("sensitivity").words([file]).sets(&args.sets).flag("--all", args.all).option("--metric", &args.metrics);
-    line.option("--seed", [scenario.seed]).option("--replicates", [replicates]).0
+    line.flag("--rules", args.rules).option("--seed", [scenario.seed]).option("--replicates", [replicates]).0
 }

@@ -1,0 +1,182 @@
+//! `folkmoot sensitivity --rules`: which rule to change first, what that gains and what it costs.
+
+use super::Args;
+use super::tornado::{REPLICATES, line, metrics, refuse_strangers};
+use crate::cli::figures::{aligned, apart, count, once, suffix, value};
+use crate::cli::line::Line;
+use crate::cli::progress::over_versions;
+use crate::cli::telling::{wrapped, wrapped_after};
+use crate::cli::words::in_json;
+use crate::cli::{Failure, Output, conducting, scenario};
+use crate::experiment::estimates;
+use crate::experiment::reform::{FINAL_FACTOR, Reform, ReformRequest, Reforms, RuleEffect, reforms};
+use crate::folder::SENSITIVITY;
+use crate::metrics::{Better, Column, Columns, Unit, name};
+use crate::runs::MODEL_VERSION;
+use crate::scenario::Scenario;
+use crate::story::words::list;
+use crate::text::capital;
+use serde::Serialize;
+use std::path::Path;
+use std::process::ExitCode;
+
+/// What is told of every change. The first is the goal unless another is named: neither passing nor stopping everything reaches it.
+const OUTCOMES: [&str; 6] = [
+    "decision_quality",
+    THEFT,
+    "harm_passed_share",
+    "good_blocked_share",
+    "delay_median_censored_days",
+    "governance_hours_per_decision",
+];
+const THEFT: &str = "drained_share";
+
+#[derive(Serialize)]
+struct ReformJson<'a> {
+    scenario: &'a str,
+    seed: serde_json::Value,
+    replicates: u64,
+    model_version: &'a str,
+    text: String,
+    metrics: &'a [&'a str],
+    #[serde(flatten)]
+    found: &'a Reforms,
+}
+
+/// Tries every change of one rule, tells, and leaves the table.
+///
+/// # Errors
+/// What is wrong with the scenario, a metric, the folder or the machine.
+pub fn of_rules(args: &Args) -> Result<ExitCode, Failure> {
+    let scenario = scenario::load(&args.target, &scenario::with_seed(&args.sets, args.seed))?;
+    let named = if args.metrics.is_empty() { Vec::new() } else { metrics(args, &scenario)? };
+    let usual = OUTCOMES.into_iter().filter(|id| *id != THEFT || scenario.organisation.adversary.is_some());
+    let (ids, columns) = (once(named.iter().map(String::as_str).chain(usual)), Columns::of(&scenario));
+    let metrics: Vec<Column> = ids.iter().filter_map(|id| columns.all().find(|column| column.id == *id).cloned()).collect();
+    if metrics[0].better == Better::Neither {
+        let hint = format!("name the goal first: `--metric {},{}`", OUTCOMES[0], ids[0]);
+        return Err(Failure::wrong(
+            "the command line",
+            &format!("`{}`", ids[0]),
+            "a metric of which more or less is better",
+            &hint,
+        ));
+    }
+    let out = args.out.clone().unwrap_or_else(|| Path::new("output").join(format!("{}-rules", scenario.name)));
+    refuse_strangers(&out)?;
+    let (replicates, threads) = (args.replicates.unwrap_or(REPLICATES), conducting::threads(args.threads));
+    let request = ReformRequest { scenario: &scenario, metrics: &metrics, replicates, threads };
+    conducting::begin();
+    let found = over_versions(|seen| reforms(&request, &conducting::STOP, seen))?.ok_or_else(conducting::gone)?;
+    let object = || {
+        let (seed, text) = (in_json(scenario.seed), advice(&request, &found));
+        ReformJson {
+            scenario: &scenario.name,
+            seed,
+            replicates,
+            model_version: MODEL_VERSION,
+            text,
+            metrics: &ids,
+            found: &found,
+        }
+    };
+    Output::of(args.json, || in_words(&request, &found, &line(args, &scenario, replicates)), object)
+        .file(SENSITIVITY, estimates::reforms(&found, &metrics))
+        .deliver(&out, &out.join(SENSITIVITY))?;
+    Ok(ExitCode::from(if found.runs_failed > 0 { 3 } else { 0 }))
+}
+
+fn in_words(request: &ReformRequest, found: &Reforms, again: &str) -> String {
+    let mut text = wrapped(&advice(request, found), "");
+    for (letter, reform) in ('A'..).zip(&found.finalists) {
+        let doubt = if reform.helps() { "" } else { " No clear help." };
+        text += "\n";
+        text += &wrapped_after(&format!("{letter}  "), &format!("{}.{doubt}", capital(&reform.change.words)), "   ");
+        let is_told = |(metric, effect): &(&Column, RuleEffect)| {
+            effect.is_gain.is_some() || metric.id == request.metrics[0].id || metric.better == Better::Neither
+        };
+        text += &aligned(effects(request, reform).filter(is_told).map(row));
+        text += &format!("  {}\n", Line(String::new()).sets(&reform.change.edits).0);
+    }
+    format!("{text}\n{}\nEvery difference stands in sensitivity.csv.\nAgain: {again}\n", wrapped(&basis(request, found), ""))
+}
+
+/// The change, what it gains and what it costs.
+fn advice(request: &ReformRequest, found: &Reforms) -> String {
+    let goal = name(&request.metrics[0].id);
+    if found.screening.iter().all(|reform| reform.effects[0].is_none()) {
+        let hint = "`folkmoot run` tells whether anything gets decided; `--metric` names another goal, such as `backlog`.";
+        return format!("No change can be judged: under the rules as they are no run has a value for {goal}. {hint}");
+    }
+    let Some(best) = found.finalists.first().filter(|best| best.helps()) else {
+        return format!("None of {} changes of one rule clearly does better on {goal}.", found.screening.len());
+    };
+    let [gains, costs] = [true, false].map(|is_gain| {
+        let said = |(metric, effect): (&Column, RuleEffect)| format!("{} ({})", name(&metric.id), from_to(metric.unit, effect));
+        effects(request, best).filter(|(_, effect)| effect.is_gain == Some(is_gain)).map(said).collect::<Vec<String>>()
+    });
+    let costs = if costs.is_empty() {
+        "clearly worse on nothing that was measured".to_owned()
+    } else {
+        format!("worse on {}", list(&costs))
+    };
+    let mut text = format!("Change this first ({}): it does better on {}, and {costs}.", best.change.words, list(&gains));
+    let reach = |reform: &Reform| reform.effects[0].and_then(|effect| effect.interval);
+    let overlaps = |other: &Reform| reach(best).zip(reach(other)).is_some_and(|(a, b)| a[0] <= b[1] && b[0] <= a[1]);
+    let rivals: Vec<String> =
+        ('B'..).zip(&found.finalists[1..]).filter(|(_, other)| overlaps(other)).map(|(letter, _)| letter.into()).collect();
+    if !rivals.is_empty() {
+        text += &format!(" {} may do as well.", list(&rivals));
+    }
+    let warnings = |edits| Scenario::parse_with("", &request.scenario.resolved, edits).map(|(_, all)| all).unwrap_or_default();
+    let known = warnings(&[]);
+    if let Some(new) = warnings(&best.change.edits).iter().find(|new| known.iter().all(|old| old.message != new.message)) {
+        text += &format!(" With it `check` warns: {}.", new.message);
+    }
+    text
+}
+
+/// What the advice rests on, and what it cannot see.
+fn basis(request: &ReformRequest, found: &Reforms) -> String {
+    let ReformRequest { scenario, metrics, replicates, .. } = *request;
+    let (n, runs) = (found.screening.len(), count(replicates as usize, "run", "runs"));
+    let mut text = format!("The goal is {}. {} ", metrics[0].id, metrics[0].definition);
+    text += &format!("{n} changes of one rule were tried on {runs} each under the same dice, seed {}.", scenario.seed);
+    let finals = format!(
+        "The numbers above come from {} other runs of those that seemed best. In brackets: 95 % intervals of the difference, which for \
+         each metric hold for all of them together; what is not listed did not clearly move.",
+        FINAL_FACTOR * replicates
+    );
+    let adversary = "The adversary keeps its plan: `folkmoot stress` lets it plan anew.";
+    let turnout = "Where `turnout` is set, a shorter window loses nobody and a longer one wins nobody.";
+    for (holds, remark) in [
+        (found.n_stalling > 0, format!("Set aside for leaving more undecided: {}.", found.n_stalling)),
+        (!found.finalists.is_empty(), finals),
+        (scenario.organisation.adversary.is_some(), adversary.to_owned()),
+        (scenario.groups.iter().any(|group| group.turnout.is_some()), turnout.to_owned()),
+        (found.runs_failed > 0, format!("Runs that failed and are not counted: {}.", found.runs_failed)),
+    ] {
+        text.extend(holds.then(|| format!(" {remark}")));
+    }
+    text
+}
+
+fn effects<'a>(request: &ReformRequest<'a>, reform: &'a Reform) -> impl Iterator<Item = (&'a Column, RuleEffect)> {
+    request.metrics.iter().zip(&reform.effects).filter_map(|(metric, effect)| Some((metric, (*effect)?)))
+}
+
+fn row((metric, effect): (&Column, RuleEffect)) -> [String; 4] {
+    let signed = |number: f64| format!("{}{}", if number > 0.0 { "+" } else { "" }, digits(metric.unit, number));
+    let interval = effect.interval.map(|[low, high]| format!("({} to {}{})", signed(low), signed(high), apart(metric.unit)));
+    let side = effect.is_gain.map_or("", |is_gain| if is_gain { "gain" } else { "cost" });
+    [format!("   {side:4}"), name(&metric.id), from_to(metric.unit, effect), interval.unwrap_or_default()]
+}
+
+fn from_to(unit: Unit, effect: RuleEffect) -> String {
+    format!("from {} to {}{}", digits(unit, effect.before), digits(unit, effect.after), suffix(unit))
+}
+
+/// A score moves in its third digit.
+fn digits(unit: Unit, number: f64) -> String {
+    if unit == Unit::Score { format!("{number:.3}") } else { value(unit, number) }
+}

@@ -1,0 +1,147 @@
+//! Which rule to change first: every change of one rule is tried under the same dice, with people and adversary as they are.
+//!
+//! ```text
+//!   all changes, n runs each --> the few that seem best --> 5 n other runs each --> paired differences, the best first
+//! ```
+//!
+//! # Why
+//! The best of a hundred changes has had luck too. So what is told comes from runs that had no part in the screening, and its
+//! intervals hold for all finalists together (Bonferroni), whichever of them then comes first.
+
+use super::tornado::LEVEL;
+use crate::error::Error;
+use crate::runs::{Ensemble, Run, Status};
+use crate::stress::{Amendment, single_changes};
+use folkmoot_base::stats::{Paired, paired, paired_yes_no};
+use folkmoot_model::metrics::{Better, Column, Unit};
+use folkmoot_model::scenario::Scenario;
+use serde::Serialize;
+use std::sync::atomic::AtomicBool;
+
+/// Changes that are run again, at most.
+const FINALISTS: usize = 6;
+
+/// How many times as many runs each of them gets.
+pub const FINAL_FACTOR: u64 = 5;
+
+/// What is never decided is never decided wrongly: a change that raises this metric by more than so much is no finalist.
+const STALLING: (&str, f64) = ("open_at_horizon_share", 0.01);
+
+/// What is asked for.
+pub struct ReformRequest<'a> {
+    /// The scenario as it is.
+    pub scenario: &'a Scenario,
+    /// What is told of each change. The first is the goal, and has a better side.
+    pub metrics: &'a [Column],
+    /// Runs of each change in the screening.
+    pub replicates: u64,
+    /// Threads; they change nothing.
+    pub threads: usize,
+}
+
+/// What came out.
+#[derive(Serialize)]
+pub struct Reforms {
+    /// The changes that seemed best, on other runs: those that surely help first, then by their gain.
+    pub finalists: Vec<Reform>,
+    /// Every change, on the runs of the screening; each interval holds by itself.
+    pub screening: Vec<Reform>,
+    /// Changes that are no finalists because they leave more undecided.
+    pub n_stalling: usize,
+    /// Runs that failed; their replicates are left out of pairs.
+    pub runs_failed: usize,
+}
+
+/// A change of one rule, and what it does.
+#[derive(Serialize)]
+pub struct Reform {
+    /// What changes.
+    pub change: Amendment,
+    /// One for each metric; `None` where no pair of runs has values.
+    pub effects: Vec<Option<RuleEffect>>,
+}
+
+/// What a change does to a metric, in its unit.
+#[derive(Clone, Copy, PartialEq, Serialize)]
+pub struct RuleEffect {
+    /// Pairs of runs.
+    pub n: usize,
+    /// Mean without the change.
+    pub before: f64,
+    /// Mean with it.
+    pub after: f64,
+    /// Of the second less the first; `None` of a single pair.
+    pub interval: Option<[f64; 2]>,
+    /// Whether it is for the better; `None` where the interval holds 0, or the metric has no better side.
+    pub is_gain: Option<bool>,
+}
+
+impl Reform {
+    /// Whether it serves the goal by more than chance.
+    pub fn helps(&self) -> bool {
+        self.effects[0].is_some_and(|effect| effect.is_gain == Some(true))
+    }
+
+    fn gain(&self, goal: &Column) -> f64 {
+        let sign = if goal.better == Better::Down { -1.0 } else { 1.0 };
+        self.effects[0].map_or(f64::NEG_INFINITY, |effect| sign * (effect.after - effect.before))
+    }
+}
+
+/// Tries them all. Stopped early, it gives `None`. `seen` is told of each version that is done, and of how many there may be.
+///
+/// # Errors
+/// When the machine has no room for the runs.
+pub fn reforms(request: &ReformRequest, stop: &AtomicBool, seen: &mut dyn FnMut(usize)) -> Result<Option<Reforms>, Error> {
+    let ReformRequest { scenario, metrics, replicates, threads } = *request;
+    let (changes, goal) = (single_changes(scenario), &metrics[0]);
+    let ids: Vec<String> = metrics.iter().map(|metric| metric.id.clone()).chain([STALLING.0.to_owned()]).collect();
+    let mut run = |chosen: &[usize], replicates| {
+        let scenarios = std::iter::once(scenario).chain(chosen.iter().map(|at| &changes[*at].1)).collect();
+        Ensemble { scenarios, replicates, metrics: &ids, threads }.rows(stop, || seen(changes.len() + FINALISTS + 2))
+    };
+    let compare = |chosen: &[usize], rows: &[Vec<Run>], level: f64| -> Vec<Reform> {
+        let reform = |(at, own): (&usize, &Vec<Run>)| {
+            let effects = metrics.iter().enumerate().map(|(place, metric)| effect(metric, &pairs(&rows[0], own, place), level));
+            Reform { change: changes[*at].0.clone(), effects: effects.collect() }
+        };
+        chosen.iter().zip(&rows[1..]).map(reform).collect()
+    };
+    let mut chosen: Vec<usize> = (0..changes.len()).collect();
+    let Some(first) = run(&chosen, 0..replicates)? else { return Ok(None) };
+    let screening = compare(&chosen, &first, LEVEL);
+    let stalls = |rows: &[Vec<Run>], at: usize| {
+        let (before, after) = pairs(&rows[0], &rows[at + 1], metrics.len());
+        paired(&before, &after, LEVEL).is_some_and(|open| open.difference > STALLING.1)
+    };
+    chosen.retain(|at| !stalls(&first, *at));
+    let mut n_stalling = changes.len() - chosen.len();
+    chosen.retain(|at| screening[*at].gain(goal) > 0.0);
+    chosen.sort_by(|a, b| screening[*b].gain(goal).total_cmp(&screening[*a].gain(goal)));
+    // Two ways to say the same take one place, and so do neighbours that change the same number.
+    chosen.dedup_by_key(|at| &screening[*at].effects);
+    chosen.dedup_by_key(|at| changes[*at].0.edits.first().map(|(path, _)| path));
+    chosen.truncate(FINALISTS);
+    let Some(second) = run(&chosen, replicates..(1 + FINAL_FACTOR) * replicates)? else { return Ok(None) };
+    let finals = compare(&chosen, &second, 1.0 - (1.0 - LEVEL) / chosen.len().max(1) as f64);
+    let mut finalists: Vec<Reform> =
+        (0..).zip(finals).filter(|(at, _)| !stalls(&second, *at)).map(|(_, reform)| reform).collect();
+    n_stalling += chosen.len() - finalists.len();
+    finalists.sort_by(|a, b| b.helps().cmp(&a.helps()).then(b.gain(goal).total_cmp(&a.gain(goal))));
+    let runs_failed = first.iter().chain(&second).flatten().filter(|run| run.status != Status::Ok).count();
+    Ok(Some(Reforms { finalists, screening, n_stalling, runs_failed }))
+}
+
+/// The values of a metric in the replicates that have one on both sides.
+fn pairs(before: &[Run], after: &[Run], place: usize) -> (Vec<f64>, Vec<f64>) {
+    before.iter().zip(after).filter_map(|(a, b)| a.metrics[place].zip(b.metrics[place])).unzip()
+}
+
+fn effect(metric: &Column, (before, after): &(Vec<f64>, Vec<f64>), level: f64) -> Option<RuleEffect> {
+    let method = if metric.unit == Unit::YesNo { paired_yes_no } else { paired };
+    let Paired { n, a, b, interval, .. } = method(before, after, level)?;
+    let interval = interval.map(|interval| [interval.low, interval.high]);
+    let is_sure = interval.is_some_and(|[low, high]| low > 0.0 || high < 0.0);
+    let is_gain = metric.better.more().filter(|_| is_sure).map(|more| more == (b > a));
+    Some(RuleEffect { n, before: a, after: b, interval, is_gain })
+}
