@@ -15,11 +15,25 @@ Examples:
   folkmoot check partnership.toml --dead           what could be left out: parameters that move no metric
   folkmoot check --schema > scenario.schema.json   for editors that complete and check TOML
 
+Drafting errors are warnings, each with what mends it. In JSON a warning is {kind, place, found, expected, hint},
+and `kind` is null or one of:
+  gap_or_overlap      limits of cost that do not meet
+  rounded_threshold   66.7% of nine seats are seven, 2/3 are six
+  unmet_quorum        met less than one time in ten
+  unreachable_stage   nothing comes to it
+  decisive_seat       one seat passes or stops everything, and no rule says so
+  short_window        time is over before people have read
+  office_at_meeting   what one person decides waits for a meeting
+  unheld_weight       nobody holds what is counted
+  futile_objections   objections that are never enough
+  short_runway        the money ends before the run does
+Who reads and votes is counted in a few trial runs without the adversary; nothing is written.
+
 One run may be expected to take 400 MB of memory, to have 100 000 ideas and to last 10 million ticks, on every
 machine alike: half a million parties; dates times metrics go up to 200 000. What asks for more is refused at
 the key that makes it so; as a point of a sweep it is a row that says `too_large`.";
 
-/// Check a scenario without running it
+/// Check a scenario: what is wrong with it, and what is drafted badly
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Args {
@@ -52,13 +66,12 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     if args.dead {
         return super::dead::dead(path, &args.sets, args.json);
     }
-    let (scenario, warnings) = Scenario::load_with(path, &args.sets)?;
+    let (scenario, warnings) = Scenario::review(path, &args.sets)?;
     // Without the rule that its question is about, it must be a scenario too.
     counterfactual(&scenario)?;
-    let words = [Problems(warnings.clone()).render(false), caution(&scenario)].into_iter().filter(|part| !part.is_empty());
-    let words = words.collect::<Vec<_>>().join("\n");
+    let words = Problems(warnings.clone()).render(talk::colour());
     if !args.json && !words.is_empty() {
-        talk::say(words.trim_end());
+        talk::say_rendered(words.trim_end());
     }
     let whole = || match args.resolved {
         true => scenario.resolved.clone(),
@@ -118,24 +131,3 @@ fn at_full_approval(scenario: &Scenario) -> String {
     }
     text
 }
-
-/// Warnings about the same: a queue that hardly empties, money that runs out.
-fn caution(scenario: &Scenario) -> String {
-    let outlook = scenario.outlook();
-    let mut text = String::new();
-    for (cell, load) in scenario.cells.iter().zip(&outlook.loads).filter(|(_, load)| **load > BUSY) {
-        let (name, percent) = (&cell.name, load * 100.0);
-        text += &format!("warning: cell `{name}` is asked for {percent:.0} % of what it can do, and its queue will grow\n");
-        text += "hint: give it more `members` or smaller `work`, or expect waiting to decide the result\n";
-    }
-    if let Some(months) = outlook.runway_months.filter(|months| *months < outlook.horizon_months) {
-        let horizon = outlook.horizon_months;
-        text +=
-            &format!("warning: if all were approved, the money would last {months:.1} months, and a run lasts {horizon:.1}\n");
-        text += "hint: raise a `pledge`, or expect accepted work to go unfunded\n";
-    }
-    text
-}
-
-/// A cell busier than this has no slack: its queue grows in every bad month.
-const BUSY: f64 = 0.9;

@@ -21,4 +21,6 @@ pub mod story;
 
 pub mod metrics;
 
+pub mod drafting;
+
 mod loading;

@@ -172,7 +172,8 @@ fn safe_admin(given: &Input) -> Result<Value, VectorError> {
         Council { body: String::new(), approvals: wanted, committees: None, vetoes: None, not_before: None, veto_for: None };
     let mut told = CouncilRule(left == 0);
     let council = Council::resolve(&written, &mut told);
-    council.check(&Electors { seats: Some(left), groups: Vec::new(), votes: None }, &mut told);
+    told.0 |=
+        council.check(&Electors { seats: Some(left), groups: Vec::new(), votes: None }).iter().any(|defect| defect.is_fatal);
     let (owners, threshold) = if told.0 { (owners, threshold) } else { (left, wanted) };
     Ok(json!({ "accepted": !told.0, "owners": owners, "threshold": threshold }))
 }

@@ -701,10 +701,19 @@ fn check_warns_of_a_queue_that_grows_and_of_money_that_runs_out() {
     };
     // 140 of 150 a day are 93 %; 4 200 pay for 30 days.
     expect![[r#"
-        warning: cell `makers` is asked for 93 % of what it can do, and its queue will grow
-        hint: give it more `members` or smaller `work`, or expect waiting to decide the result
         warning: if all were approved, the money would last 1.0 months, and a run lasts 2.0
-        hint: raise a `pledge`, or expect accepted work to go unfunded
+         --> busy.toml:7:10
+          |
+        7 | pledge = 4200
+          |          ^^^^
+        hint: have 4300 more paid in by then, or expect accepted work to go unfunded
+
+        warning: cell `makers` is asked for 93 % of what it can do, and its queue will grow
+          --> busy.toml:10:8
+           |
+        10 | work = { arrivals = "1 per day", size = 140, selective = false }
+           |        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^
+        hint: give it more `members` or smaller `work`, or expect waiting to decide the result
     "#]]
     .assert_eq(&warnings(140, 4_200));
     assert_eq!(warnings(134, 8_041), "", "89 % of its time and 60 days of money are enough");

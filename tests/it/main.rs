@@ -17,6 +17,7 @@ mod determinism;
 mod dice;
 mod discover;
 mod discovery_oracle;
+mod drafting;
 mod ending;
 mod explain;
 mod folders;

@@ -640,6 +640,19 @@ fn said(panic: &(dyn std::any::Any + Send)) -> String {
 }
 
 #[test]
+fn random_valid_scenarios_are_reviewed_with_a_place_and_a_mend() {
+    let file = tempfile::NamedTempFile::new().expect("a file can be made");
+    for number in 0..40 {
+        std::fs::write(&file, scenario(number)).expect("the file can be written");
+        let (_, warnings) = Scenario::review(file.path(), &[]).unwrap_or_else(|wrong| panic!("scenario {number}: {wrong}"));
+        for warning in warnings.iter().filter(|warning| warning.flaw.is_some()) {
+            println!("scenario {number}: {}", warning.message);
+            assert!(warning.span.is_some() && warning.hint.as_ref().is_some_and(|hint| !hint.is_empty()));
+        }
+    }
+}
+
+#[test]
 fn random_valid_scenarios_run_to_their_horizon() {
     #[expect(clippy::disallowed_methods, reason = "how many scenarios run is the caller's; what each does is not")]
     let asked = std::env::var("FOLKMOOT_RANDOM_SCENARIOS").ok();

@@ -11,6 +11,11 @@ fn write(place: &Place, name: &str, text: &str) {
 /// A vote among the holders of tokens, and a folder that it lies in.
 struct Club(Place);
 
+/// What `check` says, without what it finds of the vote: the few members of these clubs read little, and one often decides.
+fn of_the_register(said: &str) -> String {
+    said.split_inclusive("\n\n").filter(|part| !part.contains(" trial") && !part.contains("unless that is meant")).collect()
+}
+
 impl Club {
     /// With a table of members.
     fn with(table: &str) -> Club {
@@ -60,7 +65,7 @@ vote = {{ body = "assembly", period = "7 days", weight = "tokens" }}
     fn said(&self, expected: i32) -> String {
         let checked = self.0.folkmoot(&["check", "club.toml"]);
         assert_eq!(code(&checked), expected, "{}", stderr(&checked));
-        stderr(&checked)
+        of_the_register(&stderr(&checked))
     }
 
     /// Seats of its vote by name, weight and share of power.
@@ -233,7 +238,7 @@ fn weight_that_nobody_has_is_warned_of() {
     let quorum = |votes: &str| {
         let place = Club::of("count = 5\ntokens = 2", "");
         let key = format!("decisions.grants.route.vote.vote.quorum={{ participation_weight = {votes} }}");
-        stderr(&place.0.folkmoot(&["check", "club.toml", "--set", &key]))
+        of_the_register(&stderr(&place.0.folkmoot(&["check", "club.toml", "--set", &key])))
     };
     assert_eq!(quorum("10"), "");
     assert!(quorum("10.5").contains("more votes than all have together"));

@@ -368,7 +368,7 @@ fn a_gap_between_limits_is_pointed_out() {
            |
         20 | when = { cost_at_most = 5000 }
            |        ^^^^^^^^^^^^^^^^^^^^^^^
-        hint: move a limit, or add a stage for it: `timelock = { delay = "0 days" }` if nobody need decide
+        hint: write `cost_at_most = 10000`, or add a stage for it: `timelock = { delay = "0 days" }` if nobody need decide
     "#]]
     .assert_eq(&said(&route(5_000, 10_000, "")));
     let timelock = "[[decisions.operational.route]]\ntimelock = { delay = \"2 days\" }\n";

@@ -5,7 +5,9 @@
 //!                                               -> the others: lapsed (or revised, and in the next round)
 //! ```
 
+use super::defect::{Hurdle, share_below};
 use super::draft::one;
+use super::quorum::QuorumBase;
 use super::tally::run_off::run_off;
 use super::tally::snapshot::{add_up, last_round};
 use super::weight::{Basis, Curve};
@@ -299,8 +301,18 @@ impl Rule for Choice {
         Weighting { basis: self.weight, curve: self.curve, cap: self.cap }
     }
 
+    fn clock_key(&self) -> &'static str {
+        "every"
+    }
+
     fn clock(&self) -> Option<Ticks> {
         Some(self.every)
+    }
+
+    fn hurdles(&self, facts: &Facts) -> Vec<Hurdle> {
+        let had = Ratio { num: facts.count.cast().weight.0, den: facts.electorate.weight.0.max(1) };
+        let hurdle = |is_met| Hurdle { key: "quorum", counted: QuorumBase::Cast, had, is_met, lowered: share_below };
+        Vec::from_iter(self.quorum.map(|quorum| hurdle(quorum.is_reached_by(had.num, had.den))))
     }
 
     fn is_joint(&self) -> bool {

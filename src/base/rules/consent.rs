@@ -1,5 +1,6 @@
 //! Consent: nobody has a reasoned objection.
 
+use super::defect::Defect;
 use super::draft::one;
 use super::objection::Test;
 use super::optimistic::{Ground, nobody};
@@ -109,11 +110,8 @@ impl Rule for Consent {
         &self.tests
     }
 
-    fn check(&self, electors: &Electors, draft: &mut dyn Draft) {
-        if let Some(seats) = electors.seats.filter(|seats| self.blocked_by > *seats) {
-            let never = format!("{} objections can never block: the body has {seats} seats", self.blocked_by);
-            draft.warn("blocked_by", &never, &format!("ask for at most {seats}"));
-        }
+    fn check(&self, electors: &Electors) -> Vec<Defect> {
+        Vec::from_iter(Defect::of_objections("blocked_by", self.blocked_by, "objections", electors.seats))
     }
 
     fn blocked_if(&self, article: &Article) -> Option<String> {

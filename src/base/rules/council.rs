@@ -1,8 +1,10 @@
 //! A council: m of n approvals, and where it says so k vetoes; or several committees, each m of n, of which so many must approve.
 
+use super::defect::{Defect, Flaw, Hurdle};
+use super::quorum::QuorumBase;
 use super::{Article, Draft, Electors, Facts, Opening, Play, Resolve, Rule, Side, Tempo, Verdict};
 use crate::text::{Prose, count, counted};
-use crate::units::Ticks;
+use crate::units::{Ratio, Ticks};
 use crate::written::Length;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -115,7 +117,9 @@ impl Rule for Council {
         self.not_before.max(self.vetoes.and(self.veto_for)).filter(|wakes| wakes.0 > 0)
     }
 
-    fn check(&self, electors: &Electors, draft: &mut dyn Draft) {
+    fn check(&self, electors: &Electors) -> Vec<Defect> {
+        let fatal =
+            |key, message, hint: &str| vec![Defect { is_fatal: true, ..Defect::new(Flaw::UnmetQuorum, key, message, hint) }];
         let Council { approvals, committees, .. } = self;
         if let Some(needed) = committees {
             let able = |groups: &Vec<u32>| groups.iter().filter(|members| *members >= approvals).count();
@@ -127,15 +131,25 @@ impl Rule for Council {
                 };
                 let message =
                     format!("expected {needed} group{s} with {approvals} seats or more, a committee each, found {able}");
-                draft.refuse("committees", &message, hint);
-                return;
+                return fatal("committees", message, hint);
             }
         }
         let needed = approvals.saturating_mul(committees.unwrap_or(1));
         if let Some(seats) = electors.seats.filter(|seats| needed > *seats) {
             let message = format!("expected at most {seats} approvals, one for each seat, found {needed}");
-            draft.refuse("approvals", &message, "");
+            return fatal("approvals", message, "");
         }
+        Vec::from_iter(self.vetoes.and_then(|vetoes| Defect::of_objections("vetoes", vetoes, "vetoes", electors.seats)))
+    }
+
+    /// What is refused between meetings ends before the others have spoken, and tells nothing of how many would have.
+    fn hurdles(&self, facts: &Facts) -> Vec<Hurdle> {
+        let (cast, committees) = (facts.count.cast().seats, self.committees.unwrap_or(1));
+        let had = Ratio { num: (cast / committees).into(), den: (facts.electorate.seats / committees).max(1).into() };
+        let is_met = cast / committees >= self.approvals;
+        let hurdle =
+            Hurdle { key: "approvals", counted: QuorumBase::Cast, had, is_met, lowered: |had| had.num.max(1).to_string() };
+        Vec::from_iter((is_met || facts.tabled || self.verdict(facts) != Verdict::Block).then_some(hurdle))
     }
 
     fn counts_groups(&self) -> bool {

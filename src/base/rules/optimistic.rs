@@ -1,5 +1,6 @@
 //! Optimistic review: silence passes.
 
+use super::defect::{Defect, Flaw};
 use super::weight::{Basis, Curve};
 use super::{
     Article, Asks, Draft, Electors, Enough, Facts, GroupFacts, Opening, Play, Resolve, Rule, Side, Tempo, Verdict, Weighting,
@@ -164,6 +165,10 @@ impl Rule for Optimistic {
         Weighting { basis: self.weight, curve: self.curve, cap: self.cap }
     }
 
+    fn clock_key(&self) -> &'static str {
+        "window"
+    }
+
     fn clock(&self) -> Option<Ticks> {
         Some(self.window)
     }
@@ -176,31 +181,27 @@ impl Rule for Optimistic {
         self.bond
     }
 
-    fn check(&self, electors: &Electors, draft: &mut dyn Draft) {
-        match &self.objections {
-            Objections::Seats(needed) => {
-                if let Some(seats) = electors.seats.filter(|seats| needed > seats) {
-                    let never = format!("{needed} objections can never block: the body has {seats} seats");
-                    draft.warn("objections.seats", &never, &format!("ask for at most {seats}"));
-                }
-            }
+    fn check(&self, electors: &Electors) -> Vec<Defect> {
+        let futile = |key, never: &str, hint: &str| Some(Defect::new(Flaw::FutileObjections, key, never, hint));
+        Vec::from_iter(match &self.objections {
+            Objections::Seats(needed) => Defect::of_objections("objections.seats", *needed, "objections", electors.seats),
             Objections::Votes(needed) if electors.votes.is_some_and(|all| all < *needed) => {
                 let never = "these objections take more votes than all have together: nothing is ever blocked";
-                draft.warn("objections", never, "ask for less, or for a share: `objections = { weight = \"20%\" }`");
+                futile("objections", never, "ask for less, or for a share: `objections = { weight = \"20%\" }`")
             }
             Objections::WeightAbove(share) if !share.is_exceeded_by(1, 1) => {
                 let never = "this takes more than everybody's objection: nothing is ever blocked";
-                draft.warn("objections", never, "where all must object, write `objections = { weight = \"100%\" }`");
+                futile("objections", never, "where all must object, write `objections = { weight = \"100%\" }`")
             }
             Objections::Groups(tiers) => {
                 let fewest = tiers.iter().map(|tier| tier.count).min().unwrap_or(0);
-                if let Some(there) = electors.groups.iter().map(Vec::len).max().filter(|there| fewest as usize > *there) {
+                electors.groups.iter().map(Vec::len).max().filter(|there| fewest as usize > *there).and_then(|there| {
                     let never = format!("{fewest} groups can never block: the body has {there}");
-                    draft.warn("objections.groups", &never, &format!("ask for at most {there}"));
-                }
+                    futile("objections.groups", &never, &format!("ask for at most {there}"))
+                })
             }
-            Objections::Weight(_) | Objections::WeightAbove(_) | Objections::Votes(_) => {}
-        }
+            Objections::Weight(_) | Objections::WeightAbove(_) | Objections::Votes(_) => None,
+        })
     }
 
     fn in_votes(&mut self) -> Option<(&'static str, Option<&mut Weight>)> {

@@ -3,6 +3,7 @@
 //! Which ballots count and how much of them is needed are two questions, and real systems mix the answers freely. The
 //! definition alone moves the share of votes that reach a result by factors (see [`crate::theory::active_vote`]).
 
+use super::defect::{Hurdle, share_below};
 use super::turnout::Dynamic;
 use super::wide::Wide;
 use super::{Facts, Side};
@@ -148,6 +149,20 @@ impl Quorum {
         let needed = Weight(least(u32::MAX.into(), enough) * Weight::ONE.0);
         let [had, whole] = [had, whole].map(|side| Side { weight: one_each(side.seats), ..side });
         Gap { had, whole, needed, ..gap }
+    }
+
+    /// How a vote fared with it; `None` where nothing is asked for.
+    pub(super) fn hurdle(&self, rounding: Rounding, facts: &Facts) -> Option<Hurdle> {
+        let counted = self.counted();
+        let lowered: fn(Ratio) -> String = match counted {
+            QuorumBase::Cast => |had| format!("{{ participation = {} }}", share_below(had)),
+            QuorumBase::Yes => |had| format!("{{ for = {} }}", share_below(had)),
+            QuorumBase::YesAndAbstain => |had| format!("{{ for_and_abstain = {} }}", share_below(had)),
+            QuorumBase::YesAndNo => |had| format!("{{ for_and_against = {} }}", share_below(had)),
+            QuorumBase::No => |had| format!("{{ against = {} }}", share_below(had)),
+        };
+        let had = Ratio { num: counted.of(facts).weight.0, den: facts.electorate.weight.0.max(1) };
+        (*self != Quorum::None).then(|| Hurdle { key: "quorum", counted, had, is_met: self.is_met(rounding, facts), lowered })
     }
 
     /// Whether so much of what it counts meets it, all else being as it is.

@@ -8,7 +8,7 @@ use super::objection::Test;
 use super::optimistic::{Ground, GroupTier};
 use super::quorum::Gap;
 use super::route::Ending;
-use super::{Count, Draft, Electors, Facts, Memory, Verdict, Weighting};
+use super::{Count, Defect, Electors, Facts, Hurdle, Memory, Verdict, Weighting};
 use crate::text::Prose;
 use crate::units::{Money, Ratio, Tick, Ticks, Weight};
 
@@ -213,8 +213,20 @@ pub trait Rule {
         Money(0)
     }
 
-    /// Tells of what can never come about with so many seats and votes.
-    fn check(&self, _electors: &Electors, _draft: &mut dyn Draft) {}
+    /// What can never come about with so many seats and votes.
+    fn check(&self, _electors: &Electors) -> Vec<Defect> {
+        Vec::new()
+    }
+
+    /// How a question that has ended fared with all that asks for a part of the whole electorate.
+    fn hurdles(&self, _facts: &Facts) -> Vec<Hurdle> {
+        Vec::new()
+    }
+
+    /// The key of its [clock](Rule::clock).
+    fn clock_key(&self) -> &'static str {
+        "period"
+    }
 
     /// What it counts in votes, with its key: the amount, or nothing where it rounds to whole votes. `None` where it only compares shares.
     fn in_votes(&mut self) -> Option<(&'static str, Option<&mut Weight>)> {

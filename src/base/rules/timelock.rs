@@ -90,6 +90,10 @@ impl Rule for Timelock {
         "retains."
     }
 
+    fn clock_key(&self) -> &'static str {
+        "delay"
+    }
+
     fn clock(&self) -> Option<Ticks> {
         Some(self.delay)
     }

@@ -7,6 +7,7 @@
 //! ```
 
 use super::deadline::{Early, Late};
+use super::defect::{Defect, Flaw, Hurdle, share_below};
 use super::delegation::liquid::Passing;
 use super::majority::Majority;
 use super::quorum::{Gap, PERVERSE, Quorum, QuorumBase, Rounding};
@@ -252,25 +253,38 @@ impl Rule for Vote {
         self.period
     }
 
-    fn check(&self, electors: &Electors, draft: &mut dyn Draft) {
+    fn check(&self, electors: &Electors) -> Vec<Defect> {
         const NEVER: &str = "this quorum asks for more votes than all have together: nothing can pass";
         const LESS: &str = "ask for less, or for a share: `quorum = { participation = \"20%\" }`";
+        let mut found = Vec::new();
         let amount =
             if let Quorum::ForWeight(votes) | Quorum::ParticipationWeight(votes) = self.quorum { Some(votes) } else { None };
         if amount.is_some_and(|votes| electors.votes.is_some_and(|all| all < votes)) {
-            draft.warn("quorum", NEVER, LESS);
+            found.push(Defect::new(Flaw::UnmetQuorum, "quorum", NEVER, LESS));
         }
-        let Some(seats) = electors.seats.filter(|seats| *seats > 0) else { return };
+        let Some(seats) = electors.seats.filter(|seats| *seats > 0) else { return found };
         let all = Side { seats, weight: Weight(u64::from(seats) * Weight::ONE.0) };
         let facts = Facts { count: Count { yes: all, ..Count::default() }, ..Facts::all_spoken(all) };
         if amount.is_none() && self.quorum.counted() != QuorumBase::No && !self.has_quorum(&facts) {
-            draft.warn("quorum", NEVER, LESS);
+            found.push(Defect::new(Flaw::UnmetQuorum, "quorum", NEVER, LESS));
         }
         if self.majority.carries(&facts.count, all.weight) != Some(true) {
             let message = "this majority asks for more than everybody in favour: nothing can pass";
             let hint = "`above` takes more than its share; where all must agree, write `majority = { at_least = \"100%\" }`";
-            draft.warn("majority", message, hint);
+            found.push(Defect::new(Flaw::UnmetQuorum, "majority", message, hint));
         }
+        found
+    }
+
+    fn hurdles(&self, facts: &Facts) -> Vec<Hurdle> {
+        let Facts { count, electorate, .. } = facts;
+        let had = Ratio { num: count.yes.weight.0, den: electorate.weight.0.max(1) };
+        let in_favour = |key, is_met, lowered| Hurdle { key, counted: QuorumBase::Yes, had, is_met, lowered };
+        let carries = self.majority.carries(count, electorate.weight) == Some(true);
+        let is_of_all = self.majority.gap(count, *electorate).among.is_none();
+        let majority = is_of_all.then(|| in_favour("majority", carries, |_| "\"half\"".to_owned()));
+        let approval = self.approval.map(|_| in_favour("approval", self.is_approved(facts), share_below));
+        [self.quorum.hurdle(self.rounding, facts), majority, approval].into_iter().flatten().collect()
     }
 
     fn in_votes(&mut self) -> Option<(&'static str, Option<&mut Weight>)> {

@@ -12,6 +12,7 @@ use super::file::MECHANISMS;
 use super::problem::{Problem, Problems};
 use super::slip::{Slip, slip};
 use super::wording;
+use folkmoot_base::rules::Defect;
 use std::borrow::Cow;
 use std::ops::Range;
 use toml::Spanned;
@@ -68,6 +69,11 @@ impl<'t> Document<'t> {
     /// A problem at a dotted path, or at the nearest that is written of it.
     pub fn at(&self, path: &str, message: impl Into<String>) -> Problem {
         self.problem(self.find(path).0, message)
+    }
+
+    /// A drafting error as a warning at its place.
+    pub fn warning(&self, defect: Defect) -> Problem {
+        Problem { flaw: Some(defect.flaw), ..self.at(&defect.path, defect.message).hint(defect.hint).warning() }
     }
 
     /// Whether the path is written in the file, rather than left to a default.

@@ -33,14 +33,7 @@ pub fn parse(
     sets: &[(String, String)],
     results: &Tables,
 ) -> Result<(Scenario, Vec<Problem>), Problems> {
-    let mut document = Document::parse(shown, text)?;
-    let mut problems = Vec::new();
-    for (path, value) in sets {
-        problems.extend(set::set(&mut document, path, value).err().into_iter().flat_map(|problems| problems.0));
-    }
-    if !problems.is_empty() {
-        return Err(Problems(problems));
-    }
+    let document = edited(shown, text, sets)?;
     let (mut file, mut problems) = read::read(&document)?;
     problems.extend(plain::doubtful(&document));
     problems.extend(tables(folder, &document, &mut file));
@@ -52,14 +45,28 @@ pub fn parse(
     let name = Path::new(shown).file_stem().map_or_else(String::new, |stem| stem.to_string_lossy().into_owned());
     let (mut scenario, found) = resolve::resolve(&document, &file, &name, complete, results);
     problems.extend(found);
-    // In the order of the files; what concerns a file as a whole comes first.
-    problems.sort_by_key(|problem| (problem.file != shown, problem.file.clone(), problem.span.as_ref().map(|span| span.start)));
+    sort(&mut problems, shown);
     let (errors, warnings): (Vec<_>, Vec<_>) = problems.into_iter().partition(|problem| problem.severity == Severity::Error);
     if !errors.is_empty() {
         return Err(Problems(errors));
     }
     scenario.resolved = write::write(&file);
     Ok((scenario, warnings))
+}
+
+/// A text as a tree, after the given edits.
+pub fn edited<'t>(shown: &'t str, text: &'t str, sets: &'t [(String, String)]) -> Result<Document<'t>, Problems> {
+    let mut document = Document::parse(shown, text)?;
+    let mut problems = Vec::new();
+    for (path, value) in sets {
+        problems.extend(set::set(&mut document, path, value).err().into_iter().flat_map(|problems| problems.0));
+    }
+    if problems.is_empty() { Ok(document) } else { Err(Problems(problems)) }
+}
+
+/// In the order of the files, the scenario's first; what concerns a file as a whole comes before its lines.
+pub fn sort(problems: &mut [Problem], shown: &str) {
+    problems.sort_by_key(|problem| (problem.file != shown, problem.file.clone(), problem.span.as_ref().map(|span| span.start)));
 }
 
 /// The author's text with every table of people written out, so that it stands alone; `resolved` is what it means.

@@ -10,6 +10,7 @@ mod example;
 pub(crate) mod expectation;
 mod file;
 mod knobs;
+mod limits;
 pub(crate) mod load;
 mod parameter;
 mod plain;
@@ -30,7 +31,7 @@ mod write;
 
 mod longest;
 mod organisation;
-mod outlook;
+pub(crate) mod outlook;
 mod timing;
 
 pub use demand::{Demand, MOST_MEMORY, MOST_RUNS, MOST_TICKS};

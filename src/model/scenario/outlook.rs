@@ -5,7 +5,7 @@ use super::{Group, Pays, Scenario, Source};
 use folkmoot_base::units::CellId;
 
 /// Days in a month, as scenario files count them.
-const MONTH_DAYS: f64 = 30.0;
+pub(crate) const MONTH_DAYS: f64 = 30.0;
 
 /// Loads and runway if everything that is submitted were approved.
 #[derive(Clone, Debug, PartialEq)]
@@ -51,7 +51,7 @@ impl Scenario {
     }
 
     /// Money that a group is expected to pay in within the horizon, major units.
-    fn paid_in(&self, group: &Group) -> f64 {
+    pub(crate) fn paid_in(&self, group: &Group) -> f64 {
         let (mean, _) = group.pledge.moments();
         let listed: f64 = group.members.iter().map(|member| member.pledge.unwrap_or(mean)).sum();
         let whole = if group.members.is_empty() { f64::from(group.count) * mean } else { listed };

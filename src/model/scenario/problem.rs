@@ -10,6 +10,7 @@
 //! ```
 
 use annotate_snippets::{AnnotationKind, Group, Level, Origin, Renderer, Snippet};
+use folkmoot_base::rules::Flaw;
 use folkmoot_base::text::{message_line, visible, visible_lines};
 use serde_json::{Value, json};
 use std::fmt;
@@ -29,6 +30,8 @@ pub enum Severity {
 pub struct Problem {
     /// How bad it is.
     pub severity: Severity,
+    /// Its kind, where it is a drafting error.
+    pub flaw: Option<Flaw>,
     /// What was expected and what was found: lower case, no full stop.
     pub message: String,
     /// One way out.
@@ -47,6 +50,7 @@ impl Problem {
         Problem {
             severity: Severity::Error,
             message: message.into(),
+            flaw: None,
             hint: None,
             file: file.to_owned(),
             text: String::new(),
@@ -134,7 +138,11 @@ impl Problem {
             Some((expected, found)) => (Some(expected), found),
             None => (None, self.message.as_str()),
         };
-        json!({ "place": self.place(), "found": found, "expected": expected, "hint": self.way_out() })
+        let mut object = json!({ "place": self.place(), "found": found, "expected": expected, "hint": self.way_out() });
+        if self.severity == Severity::Warning {
+            object["kind"] = json!(self.flaw);
+        }
+        object
     }
 }
 

@@ -148,6 +148,10 @@ impl Rule for Dispute {
         }
     }
 
+    fn clock_key(&self) -> &'static str {
+        "window"
+    }
+
     fn clock(&self) -> Option<Ticks> {
         Some(self.window)
     }

@@ -231,6 +231,10 @@ impl Rule for Round {
         Weighting { basis: self.weight, curve: self.curve, cap: self.cap }
     }
 
+    fn clock_key(&self) -> &'static str {
+        "every"
+    }
+
     fn clock(&self) -> Option<Ticks> {
         Some(self.every)
     }

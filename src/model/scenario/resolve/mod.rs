@@ -12,7 +12,6 @@ mod adversary;
 mod bodies;
 mod clockwork;
 mod fill;
-mod gaps;
 mod grain;
 mod names;
 mod offices;
@@ -38,6 +37,7 @@ use super::load::Tables;
 use super::problem::{Problem, Severity};
 use super::{Scenario, Space};
 use clockwork::Clockwork;
+use folkmoot_base::rules::Defect;
 use folkmoot_base::units::{Clock, MAX_AXES, Point, Ratio, Ticks};
 use grain::Grain;
 use names::Symbols;
@@ -95,7 +95,6 @@ impl Resolver<'_, '_> {
         self.check_turnouts(&groups, &bodies, &kinds);
         let sources = self.sources(&bodies, &kinds);
         self.check_admitted(&kinds, &sources);
-        self.check_gaps(&kinds, &sources);
         let organisation = self.organisation(&groups, &sources);
         Scenario {
             unmoved: None,
@@ -170,6 +169,7 @@ impl Resolver<'_, '_> {
             return;
         }
         self.check_called(scenario);
+        self.report(scenario.gaps(false));
         self.above_zero("horizon", file.horizon);
         let ScenarioFile { horizon, report_every, warm_up, .. } = file;
         if horizon.0 > 0 && report_every.0 > horizon.0 {
@@ -223,6 +223,16 @@ impl Resolver<'_, '_> {
 
     fn error_with(&mut self, path: &str, message: impl Into<String>, hint: impl Into<String>) {
         self.problems.push(self.document.at(path, message).hint(hint));
+    }
+
+    /// Tells of drafting errors that cost nothing to find; the others are looked for by `check` alone.
+    fn report(&mut self, defects: impl IntoIterator<Item = Defect>) {
+        for defect in defects {
+            match defect.is_fatal {
+                true => self.refuse(&defect.path, defect.message, &defect.hint),
+                false => self.problems.push(self.document.warning(defect)),
+            }
+        }
     }
 
     fn warn(&mut self, path: &str, message: impl Into<String>, hint: impl Into<String>) {

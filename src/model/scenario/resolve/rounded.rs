@@ -5,17 +5,8 @@ use super::Resolver;
 use super::routes::Roster;
 use crate::scenario::Group;
 use folkmoot_base::rules::route::Decider;
-use folkmoot_base::rules::{Enough, Mechanism, Weighting};
+use folkmoot_base::rules::{Defect, Enough, Mechanism, Weighting};
 use folkmoot_base::units::Ratio;
-
-/// How many of so many seats are enough for a share.
-fn enough(share: Ratio, reach: Enough, seats: u64) -> u64 {
-    match reach {
-        Enough::AtLeast => share.ceil_of(seats),
-        Enough::Above => share.floor_of(seats) + 1,
-        Enough::Down => share.floor_of(seats),
-    }
-}
 
 impl Resolver<'_, '_> {
     /// Shares of those who are present at meetings, and of those who elect.
@@ -53,12 +44,8 @@ impl Resolver<'_, '_> {
 
     /// Warns of a share that asks for other seats than the simple fraction that it was rounded from.
     fn check_rounded(&mut self, path: &str, (share, reach): (Ratio, Enough), seats: u32) {
-        let Some(meant) = share.rounded_from().filter(|_| self.complete) else { return };
-        let [found, expected] = [share, meant].map(|share| enough(share, reach, seats.into()));
-        if found != expected {
-            let Ratio { num, den } = meant;
-            let message = format!("`{share}` asks for {found} of {seats} seats, `{num}/{den}` for {expected}");
-            self.warn(path, message, format!("write `\"{num}/{den}\"` if that is what it was rounded from"));
+        if self.complete {
+            self.report(Defect::of_rounding(path, share, reach, seats));
         }
     }
 }

@@ -1,12 +1,11 @@
 //! Kinds of decision and their routes: who decides, where endings lead, and what can never work.
 
 use super::Resolver;
-use super::stage::Place;
 use crate::scenario::file::route::AtFile;
 use crate::scenario::file::{NextFile, StageFile};
 use crate::scenario::{Body, BodyKind, Group, Kind, wording};
 use folkmoot_base::rules::route::Decider;
-use folkmoot_base::rules::{Asks, Executive, Guard, Mechanism, Next, Route, Stage};
+use folkmoot_base::rules::{Asks, Defect, Executive, Flaw, Guard, Mechanism, Next, Route, Stage};
 use folkmoot_base::text;
 use folkmoot_base::units::StageId;
 
@@ -165,7 +164,7 @@ impl Resolver<'_, '_> {
             let hint = "give a group `seats` in it";
             self.error_with(&format!("{path}.body"), "this body has no seats, so it can never decide", hint);
         } else {
-            mechanism.check(&electors, &mut Place { path, resolver: self });
+            self.report(mechanism.check(&electors).into_iter().map(|defect| defect.within(&path)));
         }
     }
 
@@ -214,11 +213,8 @@ impl Resolver<'_, '_> {
                 |other: &Stage| endings(other).iter().any(|next| matches!(next, Next::Escalate(target) if target.idx() == i));
             if stage.guard.only_escalated && !route.iter().any(called) {
                 let message = format!("stage `{}` is never entered: no ending escalates to it", stage.name);
-                self.warn(
-                    &format!("{path}.{i}.only"),
-                    message,
-                    format!("add `on_block = {{ escalate = \"{}\" }}` to another stage", stage.name),
-                );
+                let hint = format!("add `on_block = {{ escalate = \"{}\" }}` to another stage", stage.name);
+                self.report([Defect::new(Flaw::UnreachableStage, format!("{path}.{i}.only"), message, hint)]);
             }
         }
     }

@@ -6,7 +6,7 @@ use super::routes::Roster;
 use crate::scenario::{Distribution, Group};
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::rules::weight::{Basis, Measure};
-use folkmoot_base::rules::{Asks, Electors, Mechanism, Weighting};
+use folkmoot_base::rules::{Asks, Defect, Electors, Flaw, Mechanism, Weighting};
 use folkmoot_base::units::{GroupId, Weight};
 
 impl Resolver<'_, '_> {
@@ -58,12 +58,14 @@ impl Resolver<'_, '_> {
             }
             let so = match (basis, mechanism.asks()) {
                 (Basis::Mixed(_), _) => "that part counts for nobody",
+                (_, Asks::Objection) if !mechanism.counts_weight() => "only seats count",
                 (_, Asks::Objection) => "no objection counts",
                 (_, Asks::Nothing) => "nobody counts",
                 (_, Asks::Ballot | Asks::Consent | Asks::Choice(_)) => "nothing can pass",
             };
             let message = format!("votes are weighed by {what}, and nobody in `{}` has any: {so}", body.name);
-            self.warn(&format!("{path}.weight"), message, format!("give a group there `{key}`, or weigh by something else"));
+            let hint = format!("give a group there `{key}`, or write `weight = \"per_seat\"`");
+            self.report([Defect::new(Flaw::UnheldWeight, format!("{path}.weight"), message, hint)]);
         }
     }
 

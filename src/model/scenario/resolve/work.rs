@@ -4,6 +4,7 @@ use super::Resolver;
 use crate::scenario::file::{CellFile, ProposalsFile, WorkFile};
 use crate::scenario::{Body, Cell, Kind, Pays, Source};
 use folkmoot_base::dice::Key;
+use folkmoot_base::rules::{Defect, Flaw};
 use folkmoot_base::units::{BodyId, CellId, DAY_MS, GroupId};
 
 /// A team of this size or more is too large for one.
@@ -120,7 +121,8 @@ impl Resolver<'_, '_> {
         for (i, (name, _)) in self.file.decisions.0.iter().enumerate() {
             if !sources.iter().any(|source| source.kind.idx() == i) {
                 let hint = "give a cell's work this `kind`, or bring it forward under `[proposals.NAME]`";
-                self.warn(&format!("decisions.{name}"), format!("nothing of kind `{name}` is ever proposed"), hint);
+                let message = format!("nothing of kind `{name}` is ever proposed");
+                self.report([Defect::new(Flaw::UnreachableStage, format!("decisions.{name}"), message, hint)]);
             }
         }
     }

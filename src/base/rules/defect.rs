@@ -1,0 +1,105 @@
+//! Drafting errors: rules that can be run, and do not do what they seem to say.
+
+use super::Enough;
+use super::quorum::QuorumBase;
+use crate::units::Ratio;
+use serde::Serialize;
+
+/// A kind of drafting error. Programs read these names, in snake case: they stay as they are.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Flaw {
+    /// Limits of cost leave a gap, or overlap.
+    GapOrOverlap,
+    /// A share asks for other seats than the fraction that it was rounded from.
+    RoundedThreshold,
+    /// Those who take part are practically never enough.
+    UnmetQuorum,
+    /// Nothing comes to a stage.
+    UnreachableStage,
+    /// One seat passes or stops everything, and no rule says so.
+    DecisiveSeat,
+    /// Time is over before people have read.
+    ShortWindow,
+    /// What one person decides waits for a meeting.
+    OfficeAtMeeting,
+    /// Nobody holds what is counted.
+    UnheldWeight,
+    /// Objections can never be enough.
+    FutileObjections,
+    /// The money ends before the horizon.
+    ShortRunway,
+}
+
+/// One drafting error.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Defect {
+    /// Its kind.
+    pub flaw: Flaw,
+    /// Dotted path of what is to blame; a rule gives it from its own table on.
+    pub path: String,
+    /// What is wrong: lower case, no full stop.
+    pub message: String,
+    /// What mends it; empty where the key says it all.
+    pub hint: String,
+    /// Whether a scenario with it is refused.
+    pub is_fatal: bool,
+}
+
+impl Defect {
+    /// One that is worth a warning.
+    pub fn new(flaw: Flaw, path: impl Into<String>, message: impl Into<String>, hint: impl Into<String>) -> Defect {
+        Defect { flaw, path: path.into(), message: message.into(), hint: hint.into(), is_fatal: false }
+    }
+
+    /// That of a share which asks for another number of seats than the simple fraction that it was rounded from: seven of nine for
+    /// `66.7%`, six for `2/3`. `None` where both ask for the same.
+    pub fn of_rounding(path: &str, share: Ratio, reach: Enough, seats: u32) -> Option<Defect> {
+        let meant = share.rounded_from()?;
+        let [found, expected] = [share, meant].map(|share| match reach {
+            Enough::AtLeast => share.ceil_of(seats.into()),
+            Enough::Above => share.floor_of(seats.into()) + 1,
+            Enough::Down => share.floor_of(seats.into()),
+        });
+        let Ratio { num, den } = meant;
+        let message = format!("`{share}` asks for {found} of {seats} seats, `{num}/{den}` for {expected}");
+        let hint = format!("write `\"{num}/{den}\"` if that is what it was rounded from");
+        (found != expected).then(|| Defect::new(Flaw::RoundedThreshold, path, message, hint))
+    }
+
+    /// That of more objections, or whatever else stops a proposal, than there are seats; `None` where there are enough.
+    pub(super) fn of_objections(key: &str, needed: u32, what: &str, seats: Option<u32>) -> Option<Defect> {
+        let seats = seats.filter(|seats| needed > *seats)?;
+        let never = format!("{needed} {what} can never block: the body has {seats} seat{}", if seats == 1 { "" } else { "s" });
+        Some(Defect::new(Flaw::FutileObjections, key, never, format!("ask for at most {seats}")))
+    }
+
+    /// The same, seen from above the table at this path.
+    #[must_use]
+    pub fn within(self, table: &str) -> Defect {
+        Defect { path: format!("{table}.{}", self.path), ..self }
+    }
+}
+
+/// What a rule asks of the whole electorate, so that staying away counts against it, and how one decision fared.
+#[derive(Clone, Copy, Debug)]
+pub struct Hurdle {
+    /// Its key in the rule's table.
+    pub key: &'static str,
+    /// Which ballots help.
+    pub counted: QuorumBase,
+    /// Those that there were, over the electorate: seats or weight, as the rule counts, and not reduced.
+    pub had: Ratio,
+    /// Whether they were enough.
+    pub is_met: bool,
+    /// A value for the key, as TOML, for which so much would be enough.
+    pub lowered: fn(Ratio) -> String,
+}
+
+/// A share as TOML, rounded down to the percent, or below that to a hundredth of one.
+pub fn share_below(share: Ratio) -> String {
+    match (share.floor_of(100), share.floor_of(10_000)) {
+        (0, hundredths @ 1..) => format!("\"0.{hundredths:02}%\""),
+        (percent, _) => format!("\"{percent}%\""),
+    }
+}

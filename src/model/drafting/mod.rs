@@ -1,0 +1,93 @@
+//! Drafting errors: what a careful lawyer would mark in a rule set that can be run. [`Scenario::review`] asks for them.
+//!
+//! ```text
+//!   the text                  limits, clocks and meetings, stages that no way leads to
+//!   the seats as runs begin   recusal, weights, a seat that decides alone
+//!   trial runs                who reads and who votes in time, and when the money ends
+//! ```
+//!
+//! What costs nothing to find is told whenever a scenario is read. Nothing here is called then: sweeps read thousands.
+//!
+//! # Why
+//! Turnout is counted in the engine, and not worked out beside it. It follows from what else lies on a desk, what was read in an
+//! earlier stage, how much is at stake and who speaks for whom: a formula would be a second model, and disagree with the first.
+
+mod clocks;
+mod decisive;
+mod money;
+mod pilot;
+mod reach;
+mod seats;
+mod turnout;
+mod venue;
+
+use crate::engine::Simulation;
+use crate::scenario::{Document, Problem, Scenario};
+use folkmoot_base::rules::Defect;
+use pilot::Pilot;
+use venue::Venue;
+
+/// What comes about less often than this practically never does.
+const RARE: f64 = 0.1;
+
+/// Runs whose seats must all show a fault: holdings may be drawn, and seats elected.
+const SEATINGS: u64 = 5;
+
+/// Adds to the warnings that reading a scenario gave; a stage, or any other place, is told of once for each kind of error.
+pub(crate) fn review(scenario: &Scenario, document: &Document, warnings: &mut Vec<Problem>) {
+    let mut pilot = Pilot::new();
+    let trial = pilot.survey(scenario);
+    let mut defects = scenario.gaps(true);
+    defects.extend(scenario.kinds.iter().flat_map(|kind| kind.overlaps()));
+    defects.extend(reach::defects(scenario, &trial, &mut pilot));
+    defects.extend(at_the_start(scenario));
+    let observed = turnout::defects(scenario, &trial, &mut pilot, &defects);
+    defects.extend(observed);
+    defects.extend(money::runway(scenario, &trial));
+    for problem in defects.into_iter().map(|defect| document.warning(defect)) {
+        if !warnings.iter().any(|told| told.flaw == problem.flaw && told.span == problem.span && told.text == problem.text) {
+            warnings.push(problem);
+        }
+    }
+    warnings.extend(money::busy_cells(scenario, document));
+}
+
+/// What the seats show before anybody has acted, with the numbers of the first run.
+fn at_the_start(scenario: &Scenario) -> Vec<Defect> {
+    let look = |sim: &Simulation| {
+        let (world, venues) = (sim.world(), Venue::all(scenario));
+        let mut found = seats::unheld(world);
+        found.extend(clocks::void_meetings(world));
+        found.extend(venues.iter().flat_map(|venue| [clocks::cut_short(venue), clocks::office(venue)]).flatten());
+        found.extend(venues.iter().flat_map(|venue| seats::defects(world, venue)));
+        found
+    };
+    let mut sim = Simulation::new(scenario, 0);
+    let (mut found, mut decisive) = (look(&sim), decisive::all(sim.world()));
+    for replicate in 1..SEATINGS {
+        if found.is_empty() && decisive.is_empty() {
+            break;
+        }
+        sim.reset(replicate);
+        let again = look(&sim);
+        found.retain(|defect| again.iter().any(|other| (other.flaw, &other.path) == (defect.flaw, &defect.path)));
+        decisive.retain_mut(|seat| seat.recurs(sim.world()));
+    }
+    found.extend(decisive::defects(scenario, &decisive));
+    found
+}
+
+/// The scenario with one value changed, so that a mend is tried before it is proposed; `None` if that is refused.
+fn amended(scenario: &Scenario, path: String, value: &str) -> Option<Scenario> {
+    Scenario::parse_with(&scenario.name, &scenario.resolved, &[(path, value.to_owned())]).ok().map(|(scenario, _)| scenario)
+}
+
+/// A share, 0 to 1, with a decimal where it is small.
+fn percent(share: f64) -> String {
+    match 100.0 * share {
+        percent if percent <= 0.0 => "0 %".to_owned(),
+        percent if percent < 0.1 => "less than 0.1 %".to_owned(),
+        percent if percent < 9.95 => format!("{percent:.1} %"),
+        percent => format!("{percent:.0} %"),
+    }
+}

@@ -1,0 +1,140 @@
+//! What the seats that really have a say can never do: those who are elected or drawn, without the proposer, with what they hold.
+
+use super::venue::{SeatHolder, Venue};
+use crate::scenario::{Body, Source};
+use crate::world::World;
+use folkmoot_base::rules::weight::Measure;
+use folkmoot_base::rules::{Defect, Electors, Federation, Flaw, Next, Verdict};
+use folkmoot_base::units::{PartyId, Weight};
+use std::cmp::Reverse;
+
+/// All that is wrong with the seats of a stage.
+pub fn defects(world: &World, venue: &Venue) -> Vec<Defect> {
+    let (scenario, stage, Some(body)) = (venue.scenario, venue.stage(), venue.body()) else { return Vec::new() };
+    let mut seats = venue.holders(world);
+    let mut found = Vec::from_iter(empty_house(venue, body, &seats));
+    // The best case: the heaviest are drawn, and the lightest proposes.
+    seats.sort_by_key(|(.., weight)| Reverse(*weight));
+    let is_equal = seats.iter().all(|(.., weight)| *weight == seats[0].2 && weight.0 > 0);
+    let n_seats = scenario.panel(stage, 0).map_or(seats.len(), |panel| seats.len().min(panel as usize));
+    found.extend(never(venue, body, &seats[..n_seats], is_equal));
+    if found.is_empty() {
+        found.extend(unheard(world, venue, body, &seats));
+    }
+    let mut proposes = vec![false; scenario.groups.len()];
+    let comes_here = |source: &&Source| source.kind == venue.kind() && stage.decider.body(source.body) == venue.body_id();
+    for source in scenario.sources.iter().filter(comes_here) {
+        scenario.bodies[source.body.idx()].groups.iter().for_each(|group| proposes[group.idx()] = true);
+    }
+    let proposer = seats.iter().rposition(|(group, ..)| proposes[body.groups[*group].idx()]);
+    if let Some(proposer) = proposer.filter(|_| stage.recuses_proposer && n_seats == seats.len()) {
+        seats.remove(proposer);
+        found.extend(recusal(venue, body, &seats, is_equal));
+    }
+    found
+}
+
+/// What the rule itself finds wrong with these seats.
+fn never(venue: &Venue, body: &Body, seats: &[SeatHolder], is_equal: bool) -> Vec<Defect> {
+    let (rule, n_seats) = (&venue.stage().mechanism, seats.len() as u32);
+    // Reputation is earned as a run goes on.
+    let is_fixed = !rule.weighting().basis.reads(Measure::Reputation);
+    let votes = Some(seats.iter().map(|(.., weight)| *weight).sum::<Weight>()).filter(|votes| votes.0 > 0 && is_fixed);
+    let mut groups = vec![0; body.groups.len()];
+    seats.iter().for_each(|(group, ..)| groups[*group] += 1);
+    let groups = Vec::from_iter(body.drawn.is_none().then_some(groups));
+    let mut found = rule.check(&Electors { seats: Some(n_seats), groups, votes });
+    let shares = rule.shares().into_iter().filter(|_| is_equal && is_fixed);
+    found.extend(shares.filter_map(|(key, share, reach)| Defect::of_rounding(key, share, reach, n_seats)));
+    found.into_iter().map(|defect| defect.within(&venue.path(rule.key()))).collect()
+}
+
+/// The same with the seats that are left when a member proposes.
+fn recusal(venue: &Venue, body: &Body, seats: &[SeatHolder], is_equal: bool) -> Vec<Defect> {
+    if seats.is_empty() {
+        let flaw = if venue.takes_objections() { Flaw::FutileObjections } else { Flaw::UnmetQuorum };
+        let message = format!("`{}` has one seat: when its holder proposes, nobody is left to decide", body.name);
+        let has_deputy = matches!(venue.stage().on_lapse, Next::Escalate(_));
+        let hint = "take `recuse` out, or let another body decide";
+        return Vec::from_iter((!has_deputy).then(|| Defect::new(flaw, venue.path("recuse"), message, hint)));
+    }
+    let recused = |defect: Defect| {
+        let message = match defect.is_fatal {
+            true => format!("nothing can pass that a member of `{}` proposes: too few are left to approve", body.name),
+            false => format!("without the proposer, {}", defect.message),
+        };
+        let hint = if defect.hint.is_empty() { format!("ask for at most {}", seats.len()) } else { defect.hint };
+        Defect::new(defect.flaw, defect.path, message, format!("{hint}, or take `recuse` out"))
+    };
+    never(venue, body, seats, is_equal).into_iter().map(recused).collect()
+}
+
+/// Objections that stop nothing although there are seats enough.
+fn unheard(world: &World, venue: &Venue, body: &Body, seats: &[SeatHolder]) -> Option<Defect> {
+    let stage = Some(venue.stage()).filter(|_| venue.takes_objections())?;
+    let rule = &stage.mechanism;
+    let purse = |party: PartyId| venue.scenario.groups[world.parties().group()[party.idx()].idx()].purse;
+    let blocks = |bond| venue.verdict(seats, |party| Some(purse(party) < bond)) == Verdict::Block;
+    let poorest = seats.iter().map(|(_, party, _)| purse(*party)).min()?;
+    let (path, message, hint) = if stage.on_block == Next::Continue && stage.on_pass == Next::Continue {
+        let message = "objections stop nothing here: what is blocked goes on like what has passed".to_owned();
+        (venue.path("on_block"), message, "write `on_block = \"reject\"`".to_owned())
+    } else if rule.grounds().is_some_and(<[_]>::is_empty) {
+        let message = "no ground counts, so that every objection is struck".to_owned();
+        (venue.rule_path("grounds"), message, "name some, as in `grounds = [\"self_dealing\", \"over_budget\"]`".to_owned())
+    } else if body.drawn.is_none() && blocks(poorest) && !blocks(rule.bond()) {
+        let message = format!("those in `{}` who can pay the bond of {} are too few to block", body.name, rule.bond().major());
+        (venue.rule_path("bond"), message, format!("write `bond = {}`, or give more of them a `purse`", poorest.major()))
+    } else {
+        return None;
+    };
+    Some(Defect::new(Flaw::FutileObjections, path, message, hint))
+}
+
+/// A group that has a part of the votes, or a voice of its own, and nothing to weigh them by.
+fn empty_house(venue: &Venue, body: &Body, seats: &[SeatHolder]) -> Option<Defect> {
+    let rule = &venue.stage().mechanism;
+    let has_part = |group: usize| match &body.federation {
+        Some(Federation::Shares(shares)) => shares.get(group).is_some_and(|share| share.num > 0),
+        Some(Federation::Equal | Federation::Proportional | Federation::SquareRoot) => true,
+        None => !rule.shares_of_groups().is_empty(),
+    };
+    let is_weightless = |seats: &[SeatHolder]| seats.iter().all(|(.., weight)| weight.0 == 0);
+    if rule.is_alone() || rule.weighting().basis.reads(Measure::Reputation) || is_weightless(seats) {
+        return None;
+    }
+    let house = seats.chunk_by(|one, next| one.0 == next.0).find(|house| has_part(house[0].0) && is_weightless(house))?;
+    let name = &venue.scenario.groups[body.groups[house[0].0].idx()].name;
+    let message = format!("`{name}` counts as a group, but holds nothing of what votes are weighed by");
+    Some(Defect::new(Flaw::UnheldWeight, venue.rule_path("weight"), message, "give it some, or write `weight = \"per_seat\"`"))
+}
+
+/// Holdings that the right to propose, or a protest, asks for in vain.
+pub fn unheld(world: &World) -> Vec<Defect> {
+    let (scenario, parties) = (world.scenario(), world.parties());
+    let mut found = Vec::new();
+    let most = parties.tokens().iter().copied().max().unwrap_or_default();
+    for kind in scenario.kinds.iter().filter(|kind| kind.admission.holding.is_some_and(|least| least > most)) {
+        let message = format!("nobody holds the tokens that it takes to bring `{}`", kind.name);
+        let hint =
+            format!("write `holding = {}` or less, or give a group more `tokens`", (most.0 as f64 / scenario.per_token).floor());
+        found.push(Defect::new(Flaw::UnheldWeight, format!("decisions.{}.holding", kind.name), message, hint));
+    }
+    let Some(protest) = scenario.organisation.protest else { return found };
+    let holds = |party: PartyId| match protest.weighting.basis.measure() {
+        Some(Measure::Tokens) => parties.tokens()[party.idx()].0 > 0,
+        Some(Measure::Contribution) => parties.pledge()[party.idx()].0 > 0,
+        Some(Measure::Reputation) => scenario.organisation.reputation.is_some(),
+        Some(Measure::Seat) | None => true,
+    };
+    if !world.seats().members(protest.body).any(holds) {
+        let message = format!("nobody in `{}` holds what a protest is weighed by", scenario.bodies[protest.body.idx()].name);
+        found.push(Defect::new(
+            Flaw::UnheldWeight,
+            "protest.weight",
+            message,
+            "give them some, or write `weight = \"per_seat\"`",
+        ));
+    }
+    found
+}

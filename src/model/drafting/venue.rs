@@ -1,0 +1,106 @@
+//! A stage before one body, and what its rule says when some of the seats act together.
+
+use crate::scenario::{Body, Length, Scenario};
+use crate::world::World;
+use folkmoot_base::rules::{Asks, Facts, GroupFacts, Side, Stage, Verdict};
+use folkmoot_base::units::{BodyId, KindId, PartyId, SourceId, StageId, Ticks, Weight};
+
+/// A stage as the proposals of one source meet it.
+#[derive(Clone, Copy)]
+pub struct Venue<'s> {
+    pub scenario: &'s Scenario,
+    pub source: SourceId,
+    pub id: StageId,
+}
+
+/// A seat that is held: its group in the body, its holder, its weight.
+pub type SeatHolder = (usize, PartyId, Weight);
+
+impl<'s> Venue<'s> {
+    /// Every stage of a kind that has a source; once for each team where teams decide for themselves.
+    pub fn all(scenario: &'s Scenario) -> Vec<Venue<'s>> {
+        let of_source = |at: usize| {
+            let stages = 0..scenario.kinds[scenario.sources[at].kind.idx()].route.len();
+            stages.map(move |idx| Venue { scenario, source: SourceId::at(at), id: StageId::at(idx) })
+        };
+        let mut all: Vec<Venue> = (0..scenario.sources.len()).flat_map(of_source).collect();
+        all.sort_by_key(Venue::key);
+        all.dedup_by_key(|venue| venue.key());
+        all
+    }
+
+    /// What tells it from others.
+    pub fn key(&self) -> (KindId, StageId, Option<BodyId>) {
+        (self.kind(), self.id, self.body_id())
+    }
+
+    pub fn kind(&self) -> KindId {
+        self.scenario.sources[self.source.idx()].kind
+    }
+
+    pub fn stage(&self) -> &'s Stage {
+        &self.scenario.kinds[self.kind().idx()].route[self.id.idx()]
+    }
+
+    pub fn body_id(&self) -> Option<BodyId> {
+        self.stage().decider.body(self.scenario.sources[self.source.idx()].body)
+    }
+
+    /// Who is asked; `None` where time alone decides.
+    pub fn body(&self) -> Option<&'s Body> {
+        self.body_id().filter(|_| self.stage().mechanism.asks() != Asks::Nothing).map(|id| &self.scenario.bodies[id.idx()])
+    }
+
+    /// Whether members are asked for objections, and not for ballots.
+    pub fn takes_objections(&self) -> bool {
+        matches!(self.stage().mechanism.asks(), Asks::Objection | Asks::Consent)
+    }
+
+    /// The path of a key of the stage.
+    pub fn path(&self, key: &str) -> String {
+        format!("decisions.{}.route.{}.{key}", self.scenario.kinds[self.kind().idx()].name, self.id.0)
+    }
+
+    /// The path of a key of its rule.
+    pub fn rule_path(&self, key: &str) -> String {
+        self.path(&format!("{}.{key}", self.stage().mechanism.key()))
+    }
+
+    /// When its time is over, with the key that says so and the path of that.
+    pub fn deadline(&self) -> Option<(Ticks, &'static str, String)> {
+        let Stage { mechanism, lapses_after, .. } = self.stage();
+        let own = mechanism.clock().map(|clock| (clock, mechanism.clock_key(), self.rule_path(mechanism.clock_key())));
+        let patience = lapses_after.map(|patience| (patience, "lapses_after", self.path("lapses_after")));
+        own.into_iter().chain(patience).min_by_key(|(length, ..)| *length)
+    }
+
+    /// A length as a file has it.
+    pub fn length(&self, ticks: Ticks) -> Length {
+        Length(u64::from(ticks.0).saturating_mul(self.scenario.clock.tick_ms))
+    }
+
+    /// Who sits now, or may be drawn.
+    pub fn holders(&self, world: &World) -> Vec<SeatHolder> {
+        world.seats().holders(world.seats().row_of(self.source, self.id), world.parties().active()).collect()
+    }
+
+    /// The rule's last word, where each seat is in favour, against, or stays away (`None`).
+    pub fn verdict(&self, seats: &[SeatHolder], is_in_favour: impl Fn(PartyId) -> Option<bool>) -> Verdict {
+        let mut groups = vec![GroupFacts::default(); self.body().map_or(0, |body| body.groups.len())];
+        let mut facts = Facts { elapsed: Ticks(u32::MAX), ..Facts::all_spoken(Side::default()) };
+        let takes_objections = self.takes_objections();
+        for &(group, party, weight) in seats {
+            let group = &mut groups[group];
+            facts.electorate.add(weight);
+            group.electorate.add(weight);
+            let sides = match is_in_favour(party) {
+                None => continue,
+                Some(true) => [&mut facts.count.yes, &mut group.approvals],
+                Some(false) if takes_objections => [&mut facts.objections, &mut group.objections],
+                Some(false) => [&mut facts.count.no, &mut group.refusals],
+            };
+            sides.into_iter().for_each(|side| side.add(weight));
+        }
+        self.stage().mechanism.verdict(&Facts { groups: &groups, ..facts })
+    }
+}
