@@ -5,7 +5,7 @@
 //!                                               -> the others: lapsed (or revised, and in the next round)
 //! ```
 
-use super::defect::{Hurdle, share_below};
+use super::defect::{QuorumCheck, share_below};
 use super::draft::one;
 use super::quorum::QuorumBase;
 use super::tally::run_off::run_off;
@@ -309,9 +309,9 @@ impl Rule for Choice {
         Some(self.every)
     }
 
-    fn hurdles(&self, facts: &Facts) -> Vec<Hurdle> {
+    fn hurdles(&self, facts: &Facts) -> Vec<QuorumCheck> {
         let had = Ratio { num: facts.count.cast().weight.0, den: facts.electorate.weight.0.max(1) };
-        let hurdle = |is_met| Hurdle { key: "quorum", counted: QuorumBase::Cast, had, is_met, lowered: share_below };
+        let hurdle = |is_met| QuorumCheck { key: "quorum", counted: QuorumBase::Cast, had, is_met, lowered: share_below };
         Vec::from_iter(self.quorum.map(|quorum| hurdle(quorum.is_reached_by(had.num, had.den))))
     }
 

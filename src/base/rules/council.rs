@@ -1,6 +1,6 @@
 //! A council: m of n approvals, and where it says so k vetoes; or several committees, each m of n, of which so many must approve.
 
-use super::defect::{Defect, Flaw, Hurdle};
+use super::defect::{Defect, Flaw, QuorumCheck};
 use super::quorum::QuorumBase;
 use super::{Article, Draft, Electors, Facts, Opening, Play, Resolve, Rule, Side, Tempo, Verdict};
 use crate::text::{Prose, count, counted};
@@ -143,12 +143,12 @@ impl Rule for Council {
     }
 
     /// What is refused between meetings ends before the others have spoken, and tells nothing of how many would have.
-    fn hurdles(&self, facts: &Facts) -> Vec<Hurdle> {
+    fn hurdles(&self, facts: &Facts) -> Vec<QuorumCheck> {
         let (cast, committees) = (facts.count.cast().seats, self.committees.unwrap_or(1));
         let had = Ratio { num: (cast / committees).into(), den: (facts.electorate.seats / committees).max(1).into() };
         let is_met = cast / committees >= self.approvals;
         let hurdle =
-            Hurdle { key: "approvals", counted: QuorumBase::Cast, had, is_met, lowered: |had| had.num.max(1).to_string() };
+            QuorumCheck { key: "approvals", counted: QuorumBase::Cast, had, is_met, lowered: |had| had.num.max(1).to_string() };
         Vec::from_iter((is_met || facts.tabled || self.verdict(facts) != Verdict::Block).then_some(hurdle))
     }
 

@@ -83,7 +83,7 @@ impl Defect {
 
 /// What a rule asks of the whole electorate, so that staying away counts against it, and how one decision fared.
 #[derive(Clone, Copy, Debug)]
-pub struct Hurdle {
+pub struct QuorumCheck {
     /// Its key in the rule's table.
     pub key: &'static str,
     /// Which ballots help.

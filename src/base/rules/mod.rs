@@ -52,7 +52,7 @@ pub use choice::Choice;
 pub use consent::Consent;
 pub use conviction::Conviction;
 pub use council::Council;
-pub use defect::{Defect, Flaw, Hurdle, share_below};
+pub use defect::{Defect, Flaw, QuorumCheck, share_below};
 pub use dispute::claim::Dispute;
 pub use dispute::jury::Jury;
 pub use draft::{Draft, Electors, Resolve};

@@ -3,7 +3,7 @@
 //! Which ballots count and how much of them is needed are two questions, and real systems mix the answers freely. The
 //! definition alone moves the share of votes that reach a result by factors (see [`crate::theory::active_vote`]).
 
-use super::defect::{Hurdle, share_below};
+use super::defect::{QuorumCheck, share_below};
 use super::turnout::Dynamic;
 use super::wide::Wide;
 use super::{Facts, Side};
@@ -152,7 +152,7 @@ impl Quorum {
     }
 
     /// How a vote fared with it; `None` where nothing is asked for.
-    pub(super) fn hurdle(&self, rounding: Rounding, facts: &Facts) -> Option<Hurdle> {
+    pub(super) fn hurdle(&self, rounding: Rounding, facts: &Facts) -> Option<QuorumCheck> {
         let counted = self.counted();
         let lowered: fn(Ratio) -> String = match counted {
             QuorumBase::Cast => |had| format!("{{ participation = {} }}", share_below(had)),
@@ -162,7 +162,13 @@ impl Quorum {
             QuorumBase::No => |had| format!("{{ against = {} }}", share_below(had)),
         };
         let had = Ratio { num: counted.of(facts).weight.0, den: facts.electorate.weight.0.max(1) };
-        (*self != Quorum::None).then(|| Hurdle { key: "quorum", counted, had, is_met: self.is_met(rounding, facts), lowered })
+        (*self != Quorum::None).then(|| QuorumCheck {
+            key: "quorum",
+            counted,
+            had,
+            is_met: self.is_met(rounding, facts),
+            lowered,
+        })
     }
 
     /// Whether so much of what it counts meets it, all else being as it is.

@@ -8,7 +8,7 @@ use super::objection::Test;
 use super::optimistic::{Ground, GroupTier};
 use super::quorum::Gap;
 use super::route::Ending;
-use super::{Count, Defect, Electors, Facts, Hurdle, Memory, Verdict, Weighting};
+use super::{Count, Defect, Electors, Facts, Memory, QuorumCheck, Verdict, Weighting};
 use crate::text::Prose;
 use crate::units::{Money, Ratio, Tick, Ticks, Weight};
 
@@ -219,7 +219,7 @@ pub trait Rule {
     }
 
     /// How a question that has ended fared with all that asks for a part of the whole electorate.
-    fn hurdles(&self, _facts: &Facts) -> Vec<Hurdle> {
+    fn hurdles(&self, _facts: &Facts) -> Vec<QuorumCheck> {
         Vec::new()
     }
 

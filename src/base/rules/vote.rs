@@ -7,7 +7,7 @@
 //! ```
 
 use super::deadline::{Early, Late};
-use super::defect::{Defect, Flaw, Hurdle, share_below};
+use super::defect::{Defect, Flaw, QuorumCheck, share_below};
 use super::delegation::liquid::Passing;
 use super::majority::Majority;
 use super::quorum::{Gap, PERVERSE, Quorum, QuorumBase, Rounding};
@@ -276,10 +276,10 @@ impl Rule for Vote {
         found
     }
 
-    fn hurdles(&self, facts: &Facts) -> Vec<Hurdle> {
+    fn hurdles(&self, facts: &Facts) -> Vec<QuorumCheck> {
         let Facts { count, electorate, .. } = facts;
         let had = Ratio { num: count.yes.weight.0, den: electorate.weight.0.max(1) };
-        let in_favour = |key, is_met, lowered| Hurdle { key, counted: QuorumBase::Yes, had, is_met, lowered };
+        let in_favour = |key, is_met, lowered| QuorumCheck { key, counted: QuorumBase::Yes, had, is_met, lowered };
         let carries = self.majority.carries(count, electorate.weight) == Some(true);
         let is_of_all = self.majority.gap(count, *electorate).among.is_none();
         let majority = is_of_all.then(|| in_favour("majority", carries, |_| "\"half\"".to_owned()));

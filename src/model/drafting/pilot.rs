@@ -6,7 +6,7 @@ use crate::engine::Simulation;
 use crate::event::{Event, Outcome};
 use crate::scenario::{Scenario, overflows};
 use crate::world::{Closing, World};
-use folkmoot_base::rules::{Asks, Ending, Facts, Hurdle, Next, Verdict};
+use folkmoot_base::rules::{Asks, Ending, Facts, Next, QuorumCheck, Verdict};
 use folkmoot_base::units::{BodyId, KindId, PartyId, ProposalId, StageId, Tick};
 use std::collections::BTreeMap;
 
@@ -50,7 +50,7 @@ pub struct StageSample {
     pub n_deserted: u32,
     /// Decisions that too few had read: too few to object with effect, or hardly anybody.
     pub n_unread: u32,
-    pub hurdles: BTreeMap<&'static str, Vec<Hurdle>>,
+    pub hurdles: BTreeMap<&'static str, Vec<QuorumCheck>>,
 }
 
 /// What is kept of an open proposal.
@@ -175,7 +175,7 @@ impl StageSample {
             self.hurdles
                 .entry(hurdle.key)
                 .or_default()
-                .push(Hurdle { is_met: hurdle.is_met || ending == Ending::Pass, ..hurdle });
+                .push(QuorumCheck { is_met: hurdle.is_met || ending == Ending::Pass, ..hurdle });
         }
     }
 }

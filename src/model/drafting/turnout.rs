@@ -5,7 +5,7 @@ use super::venue::Venue;
 use super::{RARE, amended, percent};
 use crate::scenario::{Body, Length, Scenario};
 use folkmoot_base::rules::quorum::QuorumBase;
-use folkmoot_base::rules::{Asks, Defect, Flaw, Hurdle};
+use folkmoot_base::rules::{Asks, Defect, Flaw, QuorumCheck};
 use folkmoot_base::stats::wilson;
 use folkmoot_base::units::{Ratio, Ticks};
 
@@ -41,8 +41,8 @@ pub fn defects(scenario: &Scenario, trial: &Observations, pilot: &mut Pilot, kno
     found
 }
 
-fn quorum(venue: &Venue, sample: &StageSample, hurdles: &[Hurdle]) -> Option<Defect> {
-    let (Hurdle { key, counted, lowered, .. }, n) = (*hurdles.first()?, hurdles.len());
+fn quorum(venue: &Venue, sample: &StageSample, hurdles: &[QuorumCheck]) -> Option<Defect> {
+    let (QuorumCheck { key, counted, lowered, .. }, n) = (*hurdles.first()?, hurdles.len());
     let met = hurdles.iter().filter(|hurdle| hurdle.is_met).count();
     let (does, is_turnout) = match counted {
         QuorumBase::Cast | QuorumBase::YesAndNo => ("take part", true),
