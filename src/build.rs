@@ -1,4 +1,5 @@
 //! Notes with which compiler, for which machine and from which commit the crate is built. It decides nothing.
+//! It also lists the small scenarios, so that the program has them wherever it is installed.
 
 use std::process::Command;
 
@@ -13,11 +14,26 @@ fn main() {
     for (name, value) in [("RUSTC", answer(&rustc, &["--version"])), ("TARGET", Some(target)), ("COMMIT", commit)] {
         println!("cargo::rustc-env=FOLKMOOT_{name}={}", value.unwrap_or_else(|| "unknown".to_owned()));
     }
+    let out = std::env::var("OUT_DIR").expect("cargo names a folder");
+    for shelf in ["mechanisms", "parts"] {
+        std::fs::write(format!("{out}/{shelf}.rs"), presets(&format!("scenarios/{shelf}"))).expect("cargo's folder can be written");
+        println!("cargo::rerun-if-changed=scenarios/{shelf}");
+    }
     println!("cargo::rerun-if-changed=src");
     println!("cargo::rerun-if-changed=Cargo.toml");
     if let Some(log) = answer("git", &["rev-parse", "--git-path", "logs/HEAD"]) {
         println!("cargo::rerun-if-changed={log}");
     }
+}
+
+/// The scenarios of a folder as an array of presets, by name.
+fn presets(folder: &str) -> String {
+    let files = std::fs::read_dir(folder).expect("scenarios are shipped").flatten();
+    let mut names: Vec<String> = files.filter_map(|file| Some(file.file_name().to_str()?.strip_suffix(".toml")?.to_owned())).collect();
+    names.sort();
+    let text = |name| format!(r#"include_str!(concat!(env!("CARGO_MANIFEST_DIR"), "/{folder}/{name}.toml"))"#);
+    let presets: Vec<String> = names.iter().map(|name| format!("Preset {{ name: {name:?}, text: {} }}", text(name))).collect();
+    format!("[{}]", presets.join(",\n"))
 }
 
 /// What a command prints; `None` if it is not there or fails, as `git` does outside a repository.

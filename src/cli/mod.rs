@@ -25,9 +25,11 @@ pub mod power;
 mod progress;
 mod replay;
 mod results;
+mod rules;
 mod run;
 mod scenario;
 mod sensitivity;
+mod specimens;
 mod stages;
 mod stress;
 mod summarize;
@@ -52,6 +54,7 @@ use std::process::ExitCode;
 const EXAMPLES: &str = "\
 Start here:
   folkmoot new --list                      what there is to start from
+  folkmoot rules                           what a scenario can say, rule by rule
   folkmoot new partnership                 a scenario file of your own
   folkmoot explain partnership.toml        its rules in plain words
   folkmoot run partnership.toml            run it: numbers, tables, pictures
@@ -99,6 +102,7 @@ macro_rules! verbs {
 
 verbs! {
     New: new,
+    Rules: rules,
     Check: check,
     Explain: explain,
     Run: run,

@@ -1,8 +1,10 @@
 //! `folkmoot new`: a scenario to start from, comments and all.
 
+use super::specimens::{self, SHELVES};
+use super::telling::wrapped_after;
 use super::{Failure, figures, talk};
 use crate::plan::STARTER;
-use crate::scenario::PRESETS;
+use crate::scenario::{Preset, nearest_or_all};
 use std::fs::File;
 use std::io::{self, ErrorKind, Write};
 use std::path::{Path, PathBuf};
@@ -13,6 +15,7 @@ Examples:
   folkmoot new --list                   what there is to start from
   folkmoot new partnership              writes partnership.toml here
   folkmoot new partnership ours.toml    writes ours.toml; a file that is there is never overwritten
+  folkmoot new recall                   a small scenario that shows one rule
   folkmoot new --experiment             writes experiment.toml, which sweeps partnership.toml
   folkmoot new --experiment ours.toml   the same under another name";
 
@@ -45,18 +48,27 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
         return Ok(ExitCode::SUCCESS);
     }
     let Some(name) = &args.preset else {
-        let presets = PRESETS.iter().map(|preset| [preset.name, preset.question()].map(str::to_owned));
-        return talk::print(&figures::aligned(presets));
+        return talk::print(&SHELVES.map(shelf).join("\n"));
     };
     let path = args.path.clone().unwrap_or_else(|| PathBuf::from(format!("{name}.toml")));
-    let Some(preset) = PRESETS.iter().find(|preset| preset.name == name) else {
-        let known = PRESETS.iter().map(|preset| format!("`{}`", preset.name)).collect::<Vec<_>>().join(", ");
-        let hint = "`folkmoot new --list` says what each asks";
-        return Err(Failure::wrong("the command line", &format!("`{name}`"), &format!("one of {known}"), hint));
+    let Some(preset) = specimens::all().find(|preset| preset.name == name) else {
+        let near = nearest_or_all(name, &specimens::all().map(|preset| preset.name).collect::<Vec<_>>());
+        let hint = near.as_deref().filter(|hint| hint.ends_with('?')).unwrap_or("`folkmoot new --list` names them");
+        return Err(Failure::wrong("the command line", &format!("`{name}`"), "a scenario that comes with Folkmoot", hint));
     };
     write_new(preset.text, &path)?;
     talk::say(&format!("wrote {}; `folkmoot run {}` runs it", path.display(), path.display()));
     Ok(ExitCode::SUCCESS)
+}
+
+/// Presets under their heading, each with the rule that it shows or else the question that it asks.
+fn shelf((heading, presets): (&str, &[Preset])) -> String {
+    let line = |preset: &Preset| {
+        let whose = figures::behind(", after ", preset.tag("after").unwrap_or_default());
+        let about = format!("{}{whose}", preset.tag("# Shows").unwrap_or(preset.question()));
+        wrapped_after(&format!("  {:19} ", preset.name), &about, &" ".repeat(22))
+    };
+    format!("{heading}\n{}", presets.iter().map(line).collect::<String>())
 }
 
 /// Writes a new file. One that is already there is left alone.

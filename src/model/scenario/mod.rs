@@ -4,6 +4,7 @@
 //! How it is written, and where it is wrong, is the business of the other files here.
 
 mod archetype;
+mod catalogue;
 mod demand;
 mod document;
 mod example;
@@ -17,6 +18,7 @@ mod plain;
 mod preset;
 mod prices;
 mod problem;
+mod provenance;
 mod quantity;
 mod queries;
 mod read;
@@ -34,6 +36,7 @@ mod organisation;
 pub(crate) mod outlook;
 mod timing;
 
+pub use catalogue::{CATALOGUE, PLACEHOLDERS, Term, inline};
 pub use demand::{Demand, MOST_MEMORY, MOST_RUNS, MOST_TICKS};
 pub use file::adversary::{AdversaryFile, InsidersFile};
 pub use folkmoot_base::dice::Distribution;
@@ -46,6 +49,7 @@ pub use parameter::Parameter;
 pub use preset::{PRESETS, Preset};
 pub use prices::{Price, Prices};
 pub use problem::{Problem, Problems, Severity};
+pub use provenance::{Premise, Warrant};
 pub use quantity::{Scale, all_shown, number, quantity, shown, thousands_apart};
 pub use queries::has_deadline;
 pub use resolve::rounded_down;

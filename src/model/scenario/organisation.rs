@@ -51,7 +51,7 @@ with_defaults! {
         /// Added to the worth of completed work in the eyes of somebody whose objection was overruled, unit of merit. Default: -0.5,
         /// assumed.
         pub overruled: Number = Number(-0.5),
-        /// Taken off that worth per day from submission to decision, unit of merit. Default: 0.005, assumed.
+        /// Taken off the worth of completed work per day from submission to decision, unit of merit. Default: 0.005, assumed.
         pub delay_per_day: NonNegative = NonNegative(0.005),
         /// Weight of the squared distance between course and ideal. Default: 0.3, assumed.
         pub distance: NonNegative = NonNegative(0.3),

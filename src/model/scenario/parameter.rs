@@ -36,7 +36,7 @@ impl Parameter {
 }
 
 /// What says how long and how exactly to look, and nothing of the organisation.
-const NO_ASSUMPTIONS: [&str; 7] = ["schema", "horizon", "tick", "warm_up", "report_every", "replicates", "seed"];
+pub(super) const NO_ASSUMPTIONS: [&str; 7] = ["schema", "horizon", "tick", "warm_up", "report_every", "replicates", "seed"];
 
 impl Scenario {
     /// Every number of a scenario that was read from this file after the edits `(path, value)`.
@@ -44,19 +44,26 @@ impl Scenario {
     /// # Errors
     /// Everything that is wrong with the file or an edit.
     pub(crate) fn parameters(&self, path: &Path, sets: &[(String, String)]) -> Result<Vec<Parameter>, Problems> {
-        let shown = path.display().to_string();
-        let text = std::fs::read_to_string(path).map_err(|error| load::unreadable(&shown, &error))?;
-        let mut author = Document::parse(&shown, &text)?;
-        for (path, value) in sets {
-            set::set(&mut author, path, value)?;
-        }
-        let resolved = Document::parse(&shown, &self.resolved)?;
-        let mut numbers = Vec::new();
-        for (key, node) in in_order(&resolved.root).filter(|(key, _)| !NO_ASSUMPTIONS.contains(&key.get_ref().as_ref())) {
-            collect(key.get_ref(), node, &author, &mut numbers);
-        }
-        Ok(numbers)
+        let resolved = Document::parse(&self.name, &self.resolved)?;
+        authored(path, sets, |author| {
+            let mut numbers = Vec::new();
+            for (key, node) in in_order(&resolved.root).filter(|(key, _)| !NO_ASSUMPTIONS.contains(&key.get_ref().as_ref())) {
+                collect(key.get_ref(), node, author, &mut numbers);
+            }
+            numbers
+        })
     }
+}
+
+/// Asks something of a file as its author wrote it, after the edits.
+pub(super) fn authored<T>(path: &Path, sets: &[(String, String)], ask: impl FnOnce(&Document) -> T) -> Result<T, Problems> {
+    let shown = path.display().to_string();
+    let text = std::fs::read_to_string(path).map_err(|error| load::unreadable(&shown, &error))?;
+    let mut author = Document::parse(&shown, &text)?;
+    for (path, value) in sets {
+        set::set(&mut author, path, value)?;
+    }
+    Ok(ask(&author))
 }
 
 fn collect(path: &str, node: &Node, author: &Document, numbers: &mut Vec<Parameter>) {

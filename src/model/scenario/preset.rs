@@ -19,6 +19,11 @@ pub const PRESETS: [Preset; 6] = [
 ];
 
 impl Preset {
+    /// What follows a word in the first line of a small scenario: `# Shows WHAT | rule MODULE | key KEY | after WHOM`.
+    pub fn tag(&self, word: &str) -> Option<&'static str> {
+        self.text.lines().next()?.split(" | ").find_map(|part| part.strip_prefix(word)?.strip_prefix(' '))
+    }
+
     /// The question that the preset asks: the value of its key `question`.
     pub fn question(&self) -> &'static str {
         let line = self.text.lines().find(|line| line.starts_with("question"));

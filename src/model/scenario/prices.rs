@@ -31,7 +31,7 @@ with_defaults! {
     pub struct Prices {
         /// An insider, besides what it has pledged and what its tokens are worth. Default: `{ share = "2%" }`, assumed.
         pub insider: Price = Price::Share(Ratio::percent(2)),
-        /// The same for the members of some groups or cells, by name; their bribes are dearer or cheaper in proportion. Default: none.
+        /// An insider among the members of some groups or cells, by name; their bribes are dearer or cheaper in proportion. Default: none.
         #[serde(skip_serializing_if = "BTreeMap::is_empty")]
         pub groups: BTreeMap<String, Price> = BTreeMap::new(),
         /// Making one request, or opposing one. Default: `{ share = "0.05%" }`, assumed.

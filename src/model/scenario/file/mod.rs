@@ -162,7 +162,7 @@ pub struct Space<P = Point> {
     /// Share of the gap between the course and the proposer's position that work of reference cost closes, 0 to 1. Default: 8%,
     /// assumed.
     pub step_share: Ratio,
-    /// Noise of that step: standard deviation per axis. Default: 0.03, assumed.
+    /// Noise of a step of the course: standard deviation per axis. Default: 0.03, assumed.
     pub step_noise: NonNegative,
 }
 

@@ -101,7 +101,7 @@ people! {
         /// `tokens`; an empty cell falls back to the group.
         #[serde(skip_serializing_if = "Option::is_none")]
         pub table: Option<String>,
-        /// The same, written here.
+        /// Its parties one by one, as a `table` would have them.
         #[serde(default, skip_serializing_if = "Vec::is_empty")]
         pub members: Vec<MemberFile>,
         /// Digits behind the point of one token where the rows tell tokens in their smallest unit, as registers of tokens do
@@ -137,7 +137,7 @@ people! {
     /// How bad a proposal must look before a member objects, in standard deviations of merit. Default: the
     /// archetype's, assumed.
     theta: Law => Distribution,
-    /// How far from zero a judgement must be before a member takes a side, same unit. Default: 0, assumed.
+    /// How far from zero a judgement must be before a member takes a side, unit of merit. Default: 0, assumed.
     tolerance: NonNegative => f64,
     /// Ambiguity aversion, no unit, from 0. Default: the archetype's, assumed.
     alpha: NonNegative => f64,
@@ -161,10 +161,10 @@ people! {
     /// How fast satisfaction follows what happens, 0 to 1 per completed piece of work. Default: the archetype's,
     /// assumed.
     omega: Ratio => f64,
-    /// Level below which a member keeps the next tranche, same unit. Default: the mean exit threshold plus 0.1,
+    /// Level below which a member keeps the next tranche, unit of merit. Default: the mean exit threshold plus 0.1,
     /// assumed.
     renewal: Number => f64,
-    /// Money pledged, major units. Default: 0.
+    /// Money that each party pledges, major units. Default: 0.
     pledge: Law => Distribution,
     /// When the pledge is paid in. Absent: all of it at the start.
     tranches: Tranches => Option<Tranches>,

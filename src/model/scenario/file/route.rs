@@ -77,10 +77,10 @@ macro_rules! stages {
             /// After acceptance. Default: `continue`.
             #[serde(default = "on_pass")]
             pub on_pass: NextFile,
-            /// After a block. Default: `reject`.
+            /// After a block: somebody stopped it. Default: `reject`.
             #[serde(default = "on_stop")]
             pub on_block: NextFile,
-            /// After a lapse. Default: `reject`.
+            /// After a lapse: nobody stopped it, but a quorum was missed or time ran out. Default: `reject`.
             #[serde(default = "on_stop")]
             pub on_lapse: NextFile,
         }

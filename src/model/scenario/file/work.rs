@@ -15,7 +15,8 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Debug, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct BodyFile {
-    /// What it is.
+    /// What it is. No rule depends on it, but a `top_level_cell` leans towards funders, and in a `community` an accusation does not
+    /// stick to a proposer.
     pub kind: BodyKind,
     /// When it meets. Absent: it does not.
     #[serde(skip_serializing_if = "Option::is_none")]

@@ -1,0 +1,183 @@
+//! The reference as people read it: an overview in the order in which a scenario is written, and a page for each term.
+//!
+//! Sentences are broken at the margin; a line of TOML never is, so that it can be copied.
+
+use crate::cli::figures::{behind, once};
+use crate::cli::specimens::{self, Specimen};
+use crate::cli::telling::{wrapped, wrapped_after};
+use crate::scenario::{CATALOGUE, MECHANISMS, PLACEHOLDERS, Term};
+
+/// Where the stages of a route stand.
+const STAGES: &str = "decisions.*.route";
+
+/// Headings of the overview, and the tables that they are about.
+const CHAPTERS: [(&str, &str); 10] = [
+    ("Who there is", "people"),
+    ("Who decides", "bodies"),
+    ("Who works", "cells"),
+    ("What else is brought forward", "proposals"),
+    ("Kinds of decision", "decisions"),
+    ("The stages of a decision", STAGES),
+    ("Leaving", "exit"),
+    ("Protest", "protest"),
+    ("Who attacks", "adversary"),
+    ("The moves of an attack", "adversary.plan"),
+];
+
+/// Letters of an example that is still read as one.
+const LONGEST: usize = 150;
+
+/// The keys at the top of a file, and those of each chapter.
+pub fn outline() -> Vec<&'static Term> {
+    CATALOGUE.parts().chain(CHAPTERS.iter().filter_map(|(_, path)| Term::at(path)).flat_map(Term::parts)).collect()
+}
+
+/// What there is, with a line of TOML each.
+pub fn overview() -> String {
+    let mut text = wrapped(
+        "What a scenario can say. `folkmoot rules NAME` tells every setting of any word below. Behind each line of TOML stands \
+         the scenario that it is from, which `folkmoot new NAME` writes. A star marks what must be said.",
+        "",
+    );
+    let top = CATALOGUE.parts().filter(|term| CHAPTERS.iter().all(|(_, path)| *path != term.path));
+    text += &format!("\nAt the top of the file\n\n{}", summaries(top, |term| term.required));
+    for (heading, term) in CHAPTERS.iter().filter_map(|(heading, path)| Some((heading, Term::at(path)?))) {
+        text += &format!("\n{heading}: {}\n{}\n", header(term), wrapped(&format!("{} {}", term.meaning, term.default), ""));
+        let rules: Vec<&Term> = MECHANISMS.iter().filter_map(|key| Term::at(&format!("{}.*.{key}", term.path))).collect();
+        if term.path == STAGES {
+            text += &format!(
+                "A stage has one of these rules:\n\n{}\nIt may also say:\n\n",
+                summaries(rules.iter().copied(), |_| true)
+            );
+        }
+        // What people are like is no part of a constitution.
+        let is_told = |part: &Term| !part.default.contains("assumed") || !part.settings.is_empty() || part.forms[0] == "RATE";
+        text += &summaries(term.parts().filter(|part| !rules.contains(part)), is_told);
+    }
+    with_legend(text)
+}
+
+/// All that there is to say of some terms; what is the same in several places is said once.
+pub fn pages(terms: &[&Term]) -> String {
+    let gist = |term: &Term| (term.forms.clone(), if term.parts().count() == 0 { term.meaning.clone() } else { String::new() });
+    let page = |same| page(&terms.iter().copied().filter(|term| gist(term) == same).collect::<Vec<_>>());
+    with_legend(once(terms.iter().map(|term| gist(term))).into_iter().map(page).collect::<Vec<_>>().join("\n\n"))
+}
+
+fn page(alike: &[&Term]) -> String {
+    let (term, mut text) = (alike[0], String::new());
+    for said in once(alike.iter().map(|term| sentences(term))) {
+        text.extend(alike.iter().filter(|term| sentences(term) == said).map(|term| header(term) + "\n"));
+        text += &wrapped(&said, "  ");
+    }
+    if !term.details.is_empty() && term.details != term.meaning {
+        text += &wrapped(&term.details, "  ");
+    }
+    let used: Vec<Specimen> = alike.iter().flat_map(|term| specimens::of(term)).collect();
+    if let Some(line) = example(term, &used) {
+        text += &format!("\n  {line}\n");
+    }
+    if !term.options.is_empty() {
+        text += &format!("\nOptions\n{}", options(term, "  ", true));
+    }
+    if !term.settings.is_empty() {
+        text += "\nSettings\n";
+        text.extend(term.settings.iter().map(setting));
+    }
+    let shown = |used: &Specimen| {
+        let what = format!("{}{}", used.shows?, behind(", after ", used.after.unwrap_or_default()));
+        Some(hanging(&format!("  {}", used.scenario), 22, &what))
+    };
+    text + &behind("\nShown by (`folkmoot new NAME`)\n", &once(used.iter().filter_map(shown)).concat())
+}
+
+fn setting(term: &Term) -> String {
+    let is_choice = !term.options.is_empty() && !term.is_random();
+    let line = match is_choice {
+        true if term.forms[0].starts_with('[') => format!("{} = a list of these", term.name),
+        true if term.forms[0].starts_with("{ NAME") => format!("{} = {{ NAME = one of these }}", term.name),
+        true => format!("{} = one of these", term.name),
+        false => form(term),
+    };
+    let options = if is_choice { options(term, "        ", false) } else { String::new() };
+    format!("  {line}\n{}{options}", wrapped(&(sentences(term) + &further(term)), "      "))
+}
+
+fn options(term: &Term, margin: &str, in_full: bool) -> String {
+    let option = |option: &Term| {
+        let details = if in_full && option.settings.is_empty() { behind(" ", &option.details) } else { String::new() };
+        let said = format!("{}{details}{}", option.meaning, further(option));
+        hanging(&format!("{margin}{}", option.forms.join(" or ")), margin.len() + 32, &said)
+    };
+    term.options.iter().map(option).collect()
+}
+
+/// The keys of a table that its form does not show.
+fn further(term: &Term) -> String {
+    let keys: Vec<&str> = term.settings.iter().filter(|part| !part.required).map(|part| part.name.as_str()).collect();
+    if keys.is_empty() { String::new() } else { format!(" May have: {}.", keys.join(", ")) }
+}
+
+fn sentences(term: &Term) -> String {
+    format!("{}{}", term.meaning, behind(" ", if term.required { "Required." } else { &term.default }))
+}
+
+/// Those that are told, each with its example, and the names of the others.
+fn summaries<'t>(terms: impl Iterator<Item = &'t Term>, is_told: impl Fn(&Term) -> bool) -> String {
+    let (told, others): (Vec<&Term>, Vec<&Term>) = terms.partition(|term| is_told(term));
+    let summary = |term: &&Term| {
+        let used = if CHAPTERS.iter().any(|(_, path)| *path == term.path) { Vec::new() } else { specimens::of(term) };
+        let whose = once(used.iter().filter_map(|used| used.after).flat_map(|after| after.split(", "))).join(", ");
+        let words: Vec<&str> = term.options.iter().filter(|_| !term.is_random()).map(|option| option.name.as_str()).collect();
+        let lists = [("Options", if words.len() > 1 { words.join(", ") } else { String::new() }), ("After", whose)];
+        let lists: String =
+            lists.iter().filter(|(_, all)| !all.is_empty()).map(|(what, all)| format!(" {what}: {all}.")).collect();
+        let name = format!("  {}{}", term.name, if term.required { " *" } else { "" });
+        let line = example(term, &used).map_or_else(String::new, |line| format!("{:18}{line}\n", ""));
+        hanging(&name, 16, &format!("{}{lists}", term.meaning)) + &line
+    };
+    let others: Vec<&str> = others.iter().map(|term| term.name.as_str()).collect();
+    told.iter().map(summary).chain((!others.is_empty()).then(|| hanging("  and", 16, &others.join(", ")))).collect()
+}
+
+/// A line of a shipped scenario, or else its form; `None` of a table that has a heading of its own.
+fn example(term: &Term, used: &[Specimen]) -> Option<String> {
+    let shipped = used.iter().find(|used| used.line.len() <= LONGEST).map(|used| format!("{}  # {}", used.line, used.scenario));
+    (!header(term).starts_with('[')).then(|| shipped.unwrap_or_else(|| form(term)))
+}
+
+fn form(term: &Term) -> String {
+    let within = term.path.rsplit_once('.').and_then(|(path, _)| Term::at(path.trim_end_matches(".*")));
+    match within.filter(|key| key.options.contains(term)) {
+        Some(key) => {
+            format!("{} = {}", key.name, key.forms.iter().find(|form| form.contains(&term.forms[0])).unwrap_or(&term.forms[0]))
+        }
+        None if header(term).starts_with('[') => header(term),
+        None => format!("{} = {}", term.name, term.forms.join(" or ")),
+    }
+}
+
+/// The heading of its table in a file, or else its path.
+fn header(term: &Term) -> String {
+    let path = term.path.replace("route.*", "route.STAGE").replace("plan.*", "plan.0").replace('*', "NAME");
+    match term.settings.first() {
+        Some(_) if term.path == STAGES => format!("[[{path}]]"),
+        Some(key) if term.path == term.name => format!("[{path}{}]", if key.path.contains('*') { ".NAME" } else { "" }),
+        _ => path,
+    }
+}
+
+/// Sentences from a column on, behind what they are about or, where that is too long, below it.
+fn hanging(head: &str, column: usize, said: &str) -> String {
+    let margin = " ".repeat(column);
+    match head.len() < column {
+        true => wrapped_after(&format!("{head:column$}"), said, &margin),
+        false => format!("{head}\n{}", wrapped(said, &margin)),
+    }
+}
+
+fn with_legend(text: String) -> String {
+    let used = PLACEHOLDERS.iter().filter(|(name, ..)| text.contains(name));
+    let legend: String = used.map(|(name, value, more)| hanging(&format!("  {name}"), 10, &format!("{value}, {more}"))).collect();
+    text.replace(" \n", "\n") + &behind("\nIn the place of\n", &legend)
+}

@@ -1,0 +1,104 @@
+//! The scenarios that come with the program: whole organisations, and small ones that show one thing. The build finds the small ones in
+//! their folders, so nobody keeps a list.
+
+use crate::scenario::{Node, PRESETS, Preset, Term, entries, inline};
+use serde::Serialize;
+use std::sync::LazyLock;
+use toml::de::{DeTable, DeValue};
+
+/// Each shelf under its heading.
+pub const SHELVES: [(&str, &[Preset]); 3] = [
+    ("Organisations to start from", &PRESETS),
+    ("Small scenarios that show one rule", &include!(concat!(env!("OUT_DIR"), "/mechanisms.rs"))),
+    ("Small scenarios that show people, money and attacks", &include!(concat!(env!("OUT_DIR"), "/parts.rs"))),
+];
+
+/// A place where a shipped scenario uses a term.
+#[derive(Serialize)]
+pub struct Specimen {
+    /// The scenario, as `folkmoot new` takes it.
+    pub scenario: &'static str,
+    /// Where it stands there, as in `--set`.
+    pub path: String,
+    /// `key = value`.
+    pub line: String,
+    /// What the scenario shows, if it was written for this term or a part of it.
+    pub shows: Option<&'static str>,
+    /// Whose rule that is.
+    pub after: Option<&'static str>,
+}
+
+/// All of them.
+pub fn all() -> impl Iterator<Item = &'static Preset> {
+    SHELVES.into_iter().flat_map(|(_, shelf)| shelf)
+}
+
+/// One place in each scenario that uses a term: first where it was written for it, then the shortest.
+pub fn of(term: &Term) -> Vec<Specimen> {
+    static FILES: LazyLock<Vec<Node>> = LazyLock::new(|| {
+        let read = |preset: &Preset| DeTable::parse(preset.text).expect("shipped scenarios are TOML").into_inner();
+        all().map(|preset| Node::new(0..0, DeValue::Table(read(preset)))).collect()
+    });
+    let (words, parts): (Vec<&str>, _) = (term.path.split('.').collect(), term.descendants());
+    let specimen = |(preset, file): (&'static Preset, &Node)| {
+        let (path, node) = find(file, &words)?;
+        let value = inline(node, preset.text);
+        // An option is written as the value of its key.
+        let line = match term.forms.first().is_some_and(|form| form.starts_with(&format!("{{ {} =", term.name))) {
+            true if path[1].parse::<usize>().is_ok() => format!("{} = [{{ {} = {value} }}]", path[2], path[0]),
+            true => format!("{} = {{ {} = {value} }}", path[1], path[0]),
+            false if path[0].parse::<usize>().is_ok() => format!("{} = [{value}]", path[1]),
+            false => format!("{} = {value}", path[0]),
+        };
+        let from_key = path.into_iter().skip_while(|word| !line.starts_with(&format!("{word} =")));
+        let path = from_key.reduce(|below, word| format!("{word}.{below}"))?;
+        let key = preset.tag("key").unwrap_or_default();
+        let is_used = |part: &&Term| part.name == key && find(file, &part.path.split('.').collect::<Vec<_>>()).is_some();
+        let is_its_own = key == term.name || preset.tag("rule") == Some(&term.name) || parts.iter().any(is_used);
+        let [shows, after] = ["# Shows", "after"].map(|tag| preset.tag(tag).filter(|_| is_its_own));
+        Some(((key != term.name, !is_its_own, line.len()), Specimen { scenario: preset.name, path, line, shows, after }))
+    };
+    let mut found: Vec<_> = all().zip(FILES.iter()).filter_map(specimen).collect();
+    found.sort_by_key(|(rank, _)| *rank);
+    found.into_iter().map(|(_, specimen)| specimen).collect()
+}
+
+/// The first value at a path with `*` in it, and the way back from there.
+fn find<'n, 't>(node: &'n Node<'t>, path: &[&str]) -> Option<(Vec<String>, &'n Node<'t>)> {
+    let Some((word, rest)) = path.split_first() else { return Some((Vec::new(), node)) };
+    let below = |key: String, node| find(node, rest).map(|(way, found)| ([way, vec![key]].concat(), found));
+    match node.get_ref() {
+        DeValue::String(option) => (option == word && rest.is_empty()).then(|| (Vec::new(), node)),
+        DeValue::Array(list) => list.iter().enumerate().find_map(|(idx, node)| below(idx.to_string(), node)),
+        _ => entries(node)
+            .filter(|(key, _)| *word == "*" || key.get_ref() == word)
+            .find_map(|(key, node)| below(key.get_ref().to_string(), node)),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::attack::MOVES;
+    use crate::scenario::{CATALOGUE, MECHANISMS, Scenario};
+
+    #[test]
+    fn every_line_of_the_catalogue_may_stand_where_it_is_shown() {
+        let mut shown = Vec::new();
+        for (term, specimen) in CATALOGUE.descendants().into_iter().filter_map(|term| Some((term, of(term).into_iter().next()?)))
+        {
+            let preset = all().find(|preset| preset.name == specimen.scenario).expect("it is shipped");
+            let (_, value) = specimen.line.split_once(" = ").expect("a line has a key");
+            let read = Scenario::parse_with("proof", preset.text, &[(specimen.path, value.to_owned())]);
+            let (scenario, _) = read.unwrap_or_else(|problems| panic!("{}: {problems}", term.path));
+            assert!(specimen.line.contains(&term.name) && scenario.too_large.is_none(), "{}", term.path);
+            shown.push(term.name.as_str());
+        }
+        assert_eq!(MECHANISMS.iter().chain(MOVES).find(|key| !shown.contains(key)), None);
+    }
+
+    #[test]
+    fn no_two_scenarios_of_the_catalogue_share_a_name() {
+        assert_eq!(crate::cli::figures::once(all().map(|preset| preset.name)).len(), all().count());
+    }
+}
