@@ -16,7 +16,8 @@ fn main() {
     }
     let out = std::env::var("OUT_DIR").expect("cargo names a folder");
     for shelf in ["mechanisms", "parts"] {
-        std::fs::write(format!("{out}/{shelf}.rs"), presets(&format!("scenarios/{shelf}"))).expect("cargo's folder can be written");
+        std::fs::write(format!("{out}/{shelf}.rs"), presets(&format!("scenarios/{shelf}")))
+            .expect("cargo's folder can be written");
         println!("cargo::rerun-if-changed=scenarios/{shelf}");
     }
     println!("cargo::rerun-if-changed=src");
@@ -29,7 +30,8 @@ fn main() {
 /// The scenarios of a folder as an array of presets, by name.
 fn presets(folder: &str) -> String {
     let files = std::fs::read_dir(folder).expect("scenarios are shipped").flatten();
-    let mut names: Vec<String> = files.filter_map(|file| Some(file.file_name().to_str()?.strip_suffix(".toml")?.to_owned())).collect();
+    let mut names: Vec<String> =
+        files.filter_map(|file| Some(file.file_name().to_str()?.strip_suffix(".toml")?.to_owned())).collect();
     names.sort();
     let text = |name| format!(r#"include_str!(concat!(env!("CARGO_MANIFEST_DIR"), "/{folder}/{name}.toml"))"#);
     let presets: Vec<String> = names.iter().map(|name| format!("Preset {{ name: {name:?}, text: {} }}", text(name))).collect();

@@ -56,7 +56,11 @@ pub fn of(term: &Term) -> Vec<Specimen> {
         let is_used = |part: &&Term| part.name == key && find(file, &part.path.split('.').collect::<Vec<_>>()).is_some();
         let is_its_own = key == term.name || preset.tag("rule") == Some(&term.name) || parts.iter().any(is_used);
         let [shows, after] = ["# Shows", "after"].map(|tag| preset.tag(tag).filter(|_| is_its_own));
-        Some(((key != term.name, !is_its_own, line.len()), Specimen { scenario: preset.name, path, line, shows, after }))
+        let is_nothing = line.trim_end_matches(" }").ends_with("= 0");
+        Some((
+            (key != term.name, !is_its_own, is_nothing, line.len()),
+            Specimen { scenario: preset.name, path, line, shows, after },
+        ))
     };
     let mut found: Vec<_> = all().zip(FILES.iter()).filter_map(specimen).collect();
     found.sort_by_key(|(rank, _)| *rank);

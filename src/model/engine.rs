@@ -1,16 +1,6 @@
 //! The simulation: one tick after the other, and nothing else changes state.
 //!
-//! ```text
-//!   arrive   money comes in, the purpose and the cells drift, new proposals enter their routes; what time has decided is judged
-//!   decide   everybody sees the same morning: people read, meet, and form what they want to do
-//!   apply    what they want happens
-//!   judge    what they did is judged; what follows from it opens the next morning
-//!   settle   what was accepted is carried out, cells work
-//!   check    conservation and bounds
-//! ```
-//!
-//! A stage that opens on the morning of tick `t` with a clock of `D` is judged on the morning of `t + D`: exactly `D` ticks of
-//! attention, and a latency of exactly `D`.
+#![doc = include_str!("odd/schedule.md")]
 
 use crate::agents;
 use crate::event::Event;

@@ -23,4 +23,6 @@ pub mod metrics;
 
 pub mod drafting;
 
+pub mod odd;
+
 mod loading;

@@ -38,6 +38,7 @@ mod plot;
 mod power_at_rest;
 mod random;
 mod readme;
+mod reference;
 mod reform;
 mod registers;
 mod registry;

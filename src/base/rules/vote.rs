@@ -25,7 +25,7 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum Ballots {
-    /// It is.
+    /// A ballot is for good.
     #[default]
     Keep,
     /// Everybody who has voted looks again on the last day, and may vote otherwise (Aragon's vote replacement).

@@ -1,6 +1,8 @@
 //! `folkmoot explain`: a rule set read back in plain words, or what changes from one to another. Nothing is run.
 
+mod annex;
 mod changes;
+mod defaults;
 mod text;
 
 use super::scenario::{Edit, edit, load};
@@ -8,6 +10,7 @@ use super::{Failure, Output};
 use crate::folder::MANIFEST;
 use crate::scenario::Scenario;
 use crate::story::constitution::{Chapter, Prospect, chapters, prospects};
+use annex::{Annex, AnnexArgs};
 use serde::Serialize;
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -17,6 +20,7 @@ Examples:
   folkmoot explain partnership.toml                        the rules, how long they take, who can carry and stop
   folkmoot explain partnership.toml board_approval.toml    what changes, who gains and who loses
   folkmoot explain partnership.toml --markdown > rules.md  numbered articles to adopt
+  folkmoot explain partnership.toml --odd > model.md       the model, described for a journal
   folkmoot explain partnership.toml --out rules            all of it in a folder";
 
 /// Read a rule set back in plain words, or say what another one changes
@@ -33,10 +37,12 @@ pub struct Args {
     /// Print numbered articles that an organisation can adopt
     #[arg(long, conflicts_with_all = ["other", "json"])]
     markdown: bool,
-    /// Also write the texts into this folder
+    #[command(flatten)]
+    annex: AnnexArgs,
+    /// Also write the texts and the diagram into this folder
     #[arg(long, value_name = "DIR")]
     out: Option<PathBuf>,
-    /// Print one JSON object: {name, chapters, prospects}, of two {before, after, changes, shifts}, or {error: {place, found, expected, hint}}
+    /// Print one JSON object: {name, chapters, prospects, annex}, of two {before, after, changes, shifts}, or {error: {place, found, expected, hint}}
     #[arg(long)]
     pub json: bool,
 }
@@ -47,6 +53,7 @@ struct Explanation<'s> {
     name: &'s str,
     chapters: Vec<Chapter>,
     prospects: Vec<Prospect>,
+    annex: &'s Annex,
 }
 
 /// Does what the arguments say.
@@ -55,10 +62,12 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
         let found = format!("the results in `{}`", folder.display());
         return Err(Failure::wrong("--out", &found, "a folder for the texts alone", "name another folder"));
     }
-    let scenario = load(args.other.as_ref().unwrap_or(&args.scenario), &args.sets)?;
+    let path = args.other.as_ref().unwrap_or(&args.scenario);
+    let scenario = load(path, &args.sets)?;
+    let annex = Annex::of(&scenario, path, &args.sets)?;
     let output = match args.other {
         Some(_) => changes::output([&load(&args.scenario, &[])?, &scenario], args.json),
-        None => of_one(args, &scenario),
+        None => of_one(args, &scenario, &annex),
     };
     match &args.out {
         Some(folder) => output.deliver(folder, folder),
@@ -66,10 +75,12 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     }
 }
 
-fn of_one<'s>(args: &Args, scenario: &'s Scenario) -> Output<'s> {
-    let explanation = Explanation { name: &scenario.name, chapters: chapters(scenario), prospects: prospects(scenario) };
+fn of_one<'s>(args: &Args, scenario: &'s Scenario, annex: &'s Annex) -> Output<'s> {
+    let explanation = Explanation { name: &scenario.name, chapters: chapters(scenario), prospects: prospects(scenario), annex };
     let (plain, articles) = (text::plain(scenario, &explanation), text::markdown(scenario, &explanation.chapters));
-    Output::of(args.json, || if args.markdown { articles.clone() } else { plain.clone() }, || &explanation)
+    let (plain, articles) = (plain + &annex.plain(), articles + &annex.markdown());
+    let output = Output::of(args.json, || if args.markdown { articles.clone() } else { plain.clone() }, || &explanation)
         .file("explanation.txt", plain.into_bytes())
-        .file("constitution.md", articles.into_bytes())
+        .file("constitution.md", articles.into_bytes());
+    annex.join(output, &args.annex, scenario, &explanation.chapters)
 }

@@ -126,7 +126,7 @@ fn sentences(term: &Term) -> String {
 fn summaries<'t>(terms: impl Iterator<Item = &'t Term>, is_told: impl Fn(&Term) -> bool) -> String {
     let (told, others): (Vec<&Term>, Vec<&Term>) = terms.partition(|term| is_told(term));
     let summary = |term: &&Term| {
-        let used = if CHAPTERS.iter().any(|(_, path)| *path == term.path) { Vec::new() } else { specimens::of(term) };
+        let used = if term.path == STAGES { Vec::new() } else { specimens::of(term) };
         let whose = once(used.iter().filter_map(|used| used.after).flat_map(|after| after.split(", "))).join(", ");
         let words: Vec<&str> = term.options.iter().filter(|_| !term.is_random()).map(|option| option.name.as_str()).collect();
         let lists = [("Options", if words.len() > 1 { words.join(", ") } else { String::new() }), ("After", whose)];
@@ -153,6 +153,7 @@ fn form(term: &Term) -> String {
             format!("{} = {}", key.name, key.forms.iter().find(|form| form.contains(&term.forms[0])).unwrap_or(&term.forms[0]))
         }
         None if header(term).starts_with('[') => header(term),
+        None if !term.options.is_empty() && !term.is_random() => format!("{} = {}", term.name, term.forms[0]),
         None => format!("{} = {}", term.name, term.forms.join(" or ")),
     }
 }

@@ -1,5 +1,7 @@
 //! One ballot over all that waits: whoever has read some of it compares what it has read. It names what it wants, and nothing that
 //! it does not; what it has not read it does not know.
+//!
+#![doc = include_str!("../odd/choices.md")]
 
 use super::Opinion;
 use crate::world::{Intent, Slot, View};

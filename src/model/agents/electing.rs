@@ -1,4 +1,6 @@
 //! Whom electors vote for, and when they want somebody else: they know what candidates stand for, and how they feel themselves.
+//!
+#![doc = include_str!("../odd/elections.md")]
 
 use crate::world::View;
 use folkmoot_base::units::BodyId;

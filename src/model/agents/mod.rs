@@ -1,6 +1,8 @@
 //! Behaviour. Agents read a [`View`] and write [`Intent`]s; they see the same morning, whatever the order they are asked in.
 //!
 //! An agent never learns the name of a rule, the truth about a proposal, or another's plan: the view has no such thing.
+//!
+#![doc = include_str!("../odd/concepts.md")]
 
 mod candour;
 mod choosing;

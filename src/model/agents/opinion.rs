@@ -1,4 +1,6 @@
 //! What a party thinks of a proposal that it has read, part by part.
+//!
+#![doc = include_str!("../odd/judgement.md")]
 
 use crate::world::{Crowd, Sight};
 use folkmoot_base::rules::optimistic::Ground;

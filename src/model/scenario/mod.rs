@@ -49,7 +49,7 @@ pub use parameter::Parameter;
 pub use preset::{PRESETS, Preset};
 pub use prices::{Price, Prices};
 pub use problem::{Problem, Problems, Severity};
-pub use provenance::{Premise, Warrant};
+pub use provenance::{Stipulation, Warrant};
 pub use quantity::{Scale, all_shown, number, quantity, shown, thousands_apart};
 pub use queries::has_deadline;
 pub use resolve::rounded_down;

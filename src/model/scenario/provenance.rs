@@ -13,7 +13,7 @@ use toml::de::DeValue;
 
 /// One value of a scenario.
 #[derive(Clone, Debug, PartialEq, Serialize)]
-pub struct Premise {
+pub struct Stipulation {
     /// Dotted path, as in `--set`.
     pub path: String,
     /// As in TOML; of a table of members, how many rows it has.
@@ -48,12 +48,59 @@ pub enum Warrant {
 /// What says how things are called and asked, and nothing of the organisation.
 const LABELS: [&str; 5] = ["question", "title", "currency", "without", "names"];
 
+impl Stipulation {
+    /// Those of one key and warrant together, in the order in which they first come.
+    pub fn by_key<'p>(all: impl Iterator<Item = &'p Stipulation>) -> Vec<Vec<&'p Stipulation>> {
+        grouped(all, |one, other| one.is_like(other) && one.warrant == other.warrant)
+    }
+
+    /// The path of some that have one key, with `*` where they differ.
+    pub fn key<'p>(alike: &[&'p Stipulation]) -> &'p str {
+        if alike.len() == 1 { &alike[0].path } else { &alike[0].term.path }
+    }
+
+    /// Their values, and whose each is unless `all` with that key have the same: `` `0.3` (board, staff); `0.5` (members) ``.
+    pub fn values(alike: &[&Stipulation], all: &[Stipulation]) -> String {
+        let n_with_key = all.iter().filter(|other| other.is_like(alike[0])).count();
+        let owner = |stipulation: &&Stipulation| {
+            let names = stipulation.path.split('.').zip(stipulation.term.path.split('.')).filter(|(_, word)| *word == "*");
+            names.map(|(name, _)| name).collect::<Vec<_>>().join(".")
+        };
+        let told = |same: &Vec<&Stipulation>| match alike.len() == 1 || same.len() == n_with_key {
+            true => format!("`{}`", same[0].value),
+            false => format!("`{}` ({})", same[0].value, same.iter().map(owner).collect::<Vec<_>>().join(", ")),
+        };
+        grouped(alike.iter().copied(), |one, other| one.value == other.value).iter().map(told).collect::<Vec<_>>().join("; ")
+    }
+
+    /// The members of a cell have the keys of any group.
+    fn is_like(&self, other: &Stipulation) -> bool {
+        let [own, others] = [self, other].map(|stipulation| stipulation.term.path.as_str());
+        let of_people = |path: &'static str| path.strip_prefix("cells.*.people.").or(path.strip_prefix("people.*."));
+        own == others || of_people(own).is_some_and(|key| of_people(others) == Some(key))
+    }
+}
+
+fn grouped<'p>(
+    all: impl Iterator<Item = &'p Stipulation>,
+    are_alike: fn(&Stipulation, &Stipulation) -> bool,
+) -> Vec<Vec<&'p Stipulation>> {
+    let mut groups: Vec<Vec<&Stipulation>> = Vec::new();
+    for stipulation in all {
+        match groups.iter_mut().find(|group| are_alike(group[0], stipulation)) {
+            Some(group) => group.push(stipulation),
+            None => groups.push(vec![stipulation]),
+        }
+    }
+    groups
+}
+
 impl Scenario {
     /// Every value of a scenario that was read from this file after the edits `(path, value)`.
     ///
     /// # Errors
     /// Everything that is wrong with the file or an edit.
-    pub fn premises(&self, path: &Path, sets: &[(String, String)]) -> Result<Vec<Premise>, Problems> {
+    pub fn stipulations(&self, path: &Path, sets: &[(String, String)]) -> Result<Vec<Stipulation>, Problems> {
         let mut text = self.resolved.clone();
         // An adversary pays prices that no file need mention.
         if self.organisation.adversary.is_some() && !Document::parse(&self.name, &text)?.says("prices") {
@@ -67,14 +114,14 @@ impl Scenario {
             leaves(key.get_ref().to_string(), node, &mut found);
         }
         authored(path, sets, |author| {
-            let premise = |(path, term, node): (String, &'static Term, &Node)| {
+            let stipulation = |(path, term, node): (String, &'static Term, &Node)| {
                 let rows = node.get_ref().as_array().filter(|_| term.name == "members");
                 let (warrant, evidence) =
                     if author.says(&path) || term.default.is_empty() { (Warrant::Author, "") } else { warrant(&term.default) };
                 let value = rows.map_or_else(|| inline(node, &text), |rows| format!("{} rows", rows.len()));
-                Premise { applies: self.applies(term, &path), path, value, meaning: &term.meaning, warrant, evidence, term }
+                Stipulation { applies: self.applies(term, &path), path, value, meaning: &term.meaning, warrant, evidence, term }
             };
-            found.into_iter().map(premise).collect()
+            found.into_iter().map(stipulation).collect()
         })
     }
 

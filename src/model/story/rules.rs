@@ -133,7 +133,7 @@ fn otherwise(scenario: &Scenario, route: &[Stage], stage: &Stage) -> String {
 }
 
 /// What the stage asks of whom, and what it takes to block.
-fn article(scenario: &Scenario, stage: &Stage, who: &str, on: &str) -> (String, Option<String>) {
+pub(super) fn article(scenario: &Scenario, stage: &Stage, who: &str, on: &str) -> (String, Option<String>) {
     let time = |ticks| length(scenario.clock, ticks);
     let money = |money| amount(scenario, money);
     let body = if let Decider::Body(body) = stage.decider { Some(body) } else { None };
@@ -157,7 +157,7 @@ fn article(scenario: &Scenario, stage: &Stage, who: &str, on: &str) -> (String, 
 }
 
 /// Says so where some have more votes than others.
-fn heavier(scenario: &Scenario, stage: &Stage) -> String {
+pub(super) fn heavier(scenario: &Scenario, stage: &Stage) -> String {
     if stage.mechanism.asks() == Asks::Nothing || !stage.mechanism.counts_weight() {
         return String::new();
     }

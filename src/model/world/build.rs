@@ -1,4 +1,6 @@
 //! The world before the first tick: people, trust, seats, teams and money of one replicate.
+//!
+#![doc = include_str!("../odd/initialisation.md")]
 
 use super::compass::Compass;
 use super::desk::Desk;

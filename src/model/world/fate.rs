@@ -1,4 +1,6 @@
 //! How a proposal's life ends: it is carried out, or not; and what that does.
+//!
+#![doc = include_str!("../odd/money.md")]
 
 use super::World;
 use crate::event::{Event, Outcome};

@@ -1,8 +1,8 @@
 //! Leverage: those who lead lean towards a funder who could stop paying, or leave, and be missed.
 //!
-//! `dep_i = max(0, 1 - (M - A_i) / min(M, b H))`. `M` is the money that is there and all that is promised within the planning horizon
-//! `H`, `b` what is spent a day, and `A_i` what funder `i` can withhold of it: what it would be paid if it left today, and what it is
-//! still to pay. Not to renew is power without any right to leave; reserves and plurality free the organisation from it.
+//! Not to renew is power without any right to leave; reserves and plurality free the organisation from it.
+//!
+#![doc = include_str!("../odd/leverage.md")]
 
 use super::{Funder, World};
 use crate::reuse::reusable;

@@ -1,4 +1,6 @@
-//! Meetings: who comes, and what is dealt with. A meeting without its quorum is void and keeps its agenda.
+//! Meetings: who comes, and what is dealt with.
+//!
+#![doc = include_str!("../odd/meetings.md")]
 
 use super::World;
 use super::readers::Marks;

@@ -14,6 +14,8 @@
 //! So are the public numbers of a [`Team`], and the calendar on the desk, which `loners` works with.
 //!
 //! Readers outside get `&World`; agents get a [`View`], which hides the truth.
+//!
+#![doc = include_str!("../odd/entities.md")]
 
 mod adversary;
 mod apply;

@@ -1,4 +1,6 @@
 //! Satisfaction: what parties make of completed work, of being overruled and of waiting, and what moves them to leave.
+//!
+#![doc = include_str!("../odd/satisfaction.md")]
 
 use super::{Parties, World};
 use crate::event::Reason;

@@ -1,4 +1,6 @@
 //! Protest: who joins it, how much of the weight that is, and what follows. Where nobody may protest nothing here does anything.
+//!
+#![doc = include_str!("../odd/protest.md")]
 
 use super::World;
 use crate::event::Event;

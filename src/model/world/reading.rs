@@ -4,6 +4,8 @@
 //! read it; how the reader misjudges it follows from a number of its own, whenever and wherever it is read. A stage lays what is unread
 //! on desks; those who share their attention have a [`super::desk::Desk`], those who read each item alone a calendar: see
 //! [`super::loners`].
+//!
+#![doc = include_str!("../odd/attention.md")]
 
 use super::calendar::{Bench, some_at_a_time};
 use super::desk::Paper;

@@ -1,4 +1,6 @@
 //! Reputation: who delivers earns it, and it fades. Where a scenario has none nothing here does anything.
+//!
+#![doc = include_str!("../odd/reputation.md")]
 
 use super::World;
 use folkmoot_base::rules::reputation::Earner;

@@ -1,4 +1,6 @@
 //! Objections whose grounds are being judged.
+//!
+#![doc = include_str!("../odd/hearings.md")]
 
 use super::World;
 use super::readers::{Act, Marks};

@@ -1,4 +1,6 @@
 //! Stages are judged, end and lead on; proposals leave their route.
+//!
+#![doc = include_str!("../odd/routes.md")]
 
 use super::World;
 use super::readers::Act;

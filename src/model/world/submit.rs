@@ -1,4 +1,6 @@
 //! Where proposals come from: streams of ideas, and what becomes a proposal.
+//!
+#![doc = include_str!("../odd/proposals.md")]
 
 use super::World;
 use super::reading::Minds;

@@ -1,4 +1,6 @@
 //! Cells at work: a queue of funded packages, worked off in order at the speed of members, skill and motivation.
+//!
+#![doc = include_str!("../odd/work.md")]
 
 use super::World;
 use crate::event::Event;

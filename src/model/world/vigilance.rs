@@ -1,16 +1,9 @@
 //! How people watch requests for money: much at stake draws attention and loosens tongues, whoever was caught is not trusted again, a
 //! theft that somebody saw comes out, and what is pending frightens those who have read it.
 //!
-//! ```text
-//!   submitted   need = 1 / u, u = max(1, sqrt(s / mu)) (1 + (a - 1) k)      doubt d = 1 - (1 - pi) (1 - k)
-//!   read        expected p - d (p + L) instead of p; own error e / sqrt(u) instead of e; objects if u m < -theta
-//!   stopped     k grows by the share of those who took part who named self-dealing
-//!   discovered  k grows with what was taken, and everybody loses lambda X / F of satisfaction
-//! ```
+//! Of the stakes the square root is taken: with attention in proportion to them, turnout in a token vote went from 5 to 28 %.
 //!
-//! `s` is the share of the money at hand that is asked for, `k` the distrust of whoever asks, `L` the loss of a typical theft; `mu`, `pi`
-//! and the rest are [`crate::scenario::Vigilance`]. Of attention the square root is taken: in proportion to what is at stake, turnout in
-//! a token vote went from 5 to 28 %.
+#![doc = include_str!("../odd/vigilance.md")]
 
 use super::sitting::Sitting;
 use super::standing::Slot;

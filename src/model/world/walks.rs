@@ -2,6 +2,8 @@
 //! part of the way back.
 //!
 //! A walk takes one number a tick in order, so many of its steps are worked out together.
+//!
+#![doc = include_str!("../odd/drift.md")]
 
 use super::World;
 use crate::reuse::{Reuse, emptied_each};

@@ -38,6 +38,8 @@ pub enum Chart<'s> {
     Seats(Vec<Dot<'s>>),
     /// Paired differences, a row per metric.
     Effects(Vec<Effect>),
+    /// The way of each kind of decision.
+    Routes(&'s [folkmoot_model::story::constitution::Flowchart]),
     /// Boxes that were found.
     Boxes(Vec<Region>),
     /// What outcomes depend on, and what stands below each ranking.

@@ -147,7 +147,7 @@ people! {
     stake: NonNegative => f64,
     /// What a proposal is worth to the member beyond the purpose, unit of merit. Default: the archetype's, assumed.
     own_benefit: Number => f64,
-    /// Whose proposals bring that benefit. Default: `everything` for a core team member, else `own_cell`.
+    /// Whose proposals bring a member its `own_benefit`. Default: `everything` for a core team member, else `own_cell`.
     benefits_from: BenefitsFrom => BenefitsFrom,
     /// Mean of each axis of the ideal point, relative to the purpose at the start; axes left out are 0. Default: 0.
     ideal: Vec<Number> => Point,

@@ -28,7 +28,7 @@ pub struct ProtestFile {
     /// How long decisions wait at the first seal. Default: 5 days.
     #[serde(default = "days::<5>")]
     pub shortest: Length,
-    /// How long they wait from the second seal on. Default: 45 days.
+    /// How long decisions wait from the second seal on. Default: 45 days.
     #[serde(default = "days::<45>")]
     pub longest: Length,
     /// Shortest time of signalling. Default: 0 days; Lido's is 5 hours.

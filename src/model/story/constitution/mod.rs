@@ -4,11 +4,13 @@
 //! own file; here are the names, the order, and what all stages have in common.
 
 mod changes;
+mod flowchart;
 mod people;
 mod prospects;
 mod steps;
 
 pub use changes::{PowerShift, Redline, Shift, redlines, shifts};
+pub use flowchart::{Arrow, Destination, Flowchart, Station, flowcharts, mermaid};
 pub use prospects::{LeadTime, Prospect, prospects};
 
 use crate::scenario::{Length, Scenario, thousands_apart};

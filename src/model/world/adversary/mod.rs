@@ -1,4 +1,6 @@
 //! What the adversary's plan does to the world, through its insiders and the same routes as everybody's; and how it is noticed.
+//!
+#![doc = include_str!("../../odd/adversary.md")]
 
 mod ledger;
 mod market;

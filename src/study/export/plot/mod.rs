@@ -38,6 +38,7 @@ mod png;
 mod power;
 mod regions;
 mod ribbon;
+mod routes;
 mod spans;
 mod story;
 mod stroke;
@@ -71,6 +72,7 @@ pub fn draw(picture: &Picture) -> Result<String, Error> {
         Chart::Boxes(boxes) => regions::draw(picture, boxes),
         Chart::Influences(outcomes) => influences::draw(picture, outcomes),
         Chart::Planes(planes) => planes::draw(picture, planes),
+        Chart::Routes(charts) => routes::draw(picture, charts),
         Chart::Tornadoes(outcomes) => tornado::draw(picture, outcomes),
     }
 }

@@ -1,0 +1,52 @@
+//! What the author did not set: in a few lines below the rules, or each value with its meaning and evidence.
+
+use super::text::hanging;
+use crate::cli::figures::{behind, count, once};
+use crate::scenario::{Stipulation, Warrant};
+
+/// Defaults that have something to act on.
+pub fn of(all: &[Stipulation]) -> impl Iterator<Item = &Stipulation> {
+    all.iter().filter(|one| one.applies && one.warrant != Warrant::Author)
+}
+
+/// Those that somebody in the organisation could know, those with evidence, and how many others there are.
+pub fn summary(all: &[Stipulation]) -> String {
+    let keys = Stipulation::by_key(of(all).filter(|one| one.warrant != Warrant::Convention));
+    let is_known = |one: &Stipulation| {
+        ["attention", "context", "judging"].contains(&one.term.name.as_str()) || one.path.starts_with("exit.")
+    };
+    let (told, others): (Vec<_>, Vec<_>) = keys.iter().partition(|alike| is_known(alike[0]) || !alike[0].evidence.is_empty());
+    let line = |alike: &&Vec<&Stipulation>| {
+        let assumed = if alike[0].warrant == Warrant::Assumption { ", assumed" } else { "" };
+        let said = if alike[0].evidence.is_empty() { alike[0].meaning } else { alike[0].evidence };
+        hanging("  - ", &format!("{}{assumed}.{}", assignment(alike, all), behind(" ", &crate::text::capital(said))))
+    };
+    let tables = once(others.iter().filter_map(|alike| alike[0].path.split('.').next())).join(", ");
+    let rest =
+        format!("{} assumed without any source{}.", count(others.len(), "more is", "more are"), behind(", under ", &tables));
+    let rest =
+        hanging("  ", &format!("{rest} `--defaults` explains each, and `folkmoot sensitivity` says which of them matter."));
+    format!("\nWhat the author did not set\n{}{rest}", told.iter().map(line).collect::<String>())
+}
+
+/// Every one of them, by what it rests on.
+pub fn in_full(all: &[Stipulation]) -> String {
+    let headings = [
+        (Warrant::Assumption, "Not set by the author, and assumed: no source measures these"),
+        (Warrant::Literature, "Not set by the author, and taken from published figures"),
+        (Warrant::Convention, "Not set by the author, and so by convention"),
+    ];
+    let entry = |alike: &Vec<&Stipulation>| {
+        let Stipulation { meaning, evidence, .. } = alike[0];
+        hanging("  - ", &assignment(alike, all)) + &hanging("      ", &format!("{meaning}{}", behind(" Evidence: ", evidence)))
+    };
+    let part = |(warrant, heading): (Warrant, &str)| {
+        let entries: String = Stipulation::by_key(of(all).filter(|one| one.warrant == warrant)).iter().map(entry).collect();
+        behind(&format!("\n{heading}\n"), &entries)
+    };
+    headings.map(part).concat().trim_start().to_owned()
+}
+
+fn assignment(alike: &[&Stipulation], all: &[Stipulation]) -> String {
+    format!("{} = {}", Stipulation::key(alike), Stipulation::values(alike, all).replace('`', ""))
+}

@@ -1,0 +1,115 @@
+//! The model as a scenario configures it, in the order of the ODD protocol, as Markdown.
+//!
+//! Each text in this folder is also the documentation of the module that does what it says: whoever changes the one changes the other.
+//!
+//! # Source
+//! Grimm and others, "The ODD Protocol for Describing Agent-Based and Other Simulation Models: A Second Update", JASSS 23(2) 7 (2020).
+
+mod tables;
+
+use crate::metrics;
+use crate::scenario::{BodyKind, Scenario, Stipulation};
+use crate::story::plan_in_words;
+use crate::story::words::{length, list};
+use folkmoot_base::rules::Asks;
+use folkmoot_base::rules::route::Judge;
+use folkmoot_base::text::visible;
+use folkmoot_base::units::Ticks;
+
+/// All seven elements. Submodels that the scenario has no use for are only named.
+///
+/// * `stipulations`: its values, from [`Scenario::stipulations`].
+/// * `rules`: its routes in words, Markdown with headings of the fourth level.
+pub fn describe(scenario: &Scenario, stipulations: &[Stipulation], rules: &str) -> String {
+    let drawn = if scenario.people_fixed { "once for all replicates" } else { "anew in each replicate" };
+    let input = "The model uses no input data to represent processes that vary in time.\n";
+    let elements = [
+        (
+            "Purpose and patterns",
+            format!("The question: *{}*\n\n{}", visible(scenario.question.trim()), include_str!("purpose.md")),
+        ),
+        ("Entities, state variables and scales", format!("{}\n{}", include_str!("entities.md"), scales(scenario))),
+        ("Process overview and scheduling", include_str!("schedule.md").to_owned()),
+        ("Design concepts", format!("{}\n{}", include_str!("concepts.md"), observation(scenario))),
+        (
+            "Initialisation",
+            format!("{}\nPeople are drawn {drawn}. All values stand in appendix A.\n", include_str!("initialisation.md")),
+        ),
+        ("Input data", input.to_owned()),
+        ("Submodels", submodels(scenario, rules)),
+    ];
+    let mut text = format!(
+        "# {}: description of the model\n\nThe description follows the ODD protocol (Overview, Design concepts, Details; Grimm et al. 2006,\n\
+         2020). The model is Folkmoot {}, as the scenario `{}` configures it.\n",
+        visible(if scenario.title.is_empty() { &scenario.name } else { &scenario.title }),
+        env!("CARGO_PKG_VERSION"),
+        scenario.name
+    );
+    text.extend((1..).zip(elements).map(|(n, (heading, body))| format!("\n## {n}. {heading}\n\n{body}")));
+    let outputs = metrics::all().map(|metric| (metric.id, metric.definition));
+    let outputs = outputs.chain(metrics::families().map(|metric| (metric.id, metric.definition)));
+    let outputs = tables::table(&["metric", "definition"], outputs.map(|(id, said)| vec![format!("`{id}`"), said.to_owned()]));
+    let (parameters, references) = (tables::parameters(stipulations), include_str!("references.md"));
+    format!(
+        "{text}\n## Appendix A. Parameters\n\n{parameters}\n## Appendix B. Outputs\n\n{outputs}\n## References\n\n{references}"
+    )
+}
+
+fn scales(scenario: &Scenario) -> String {
+    let [tick, horizon] = [Ticks(1), scenario.horizon].map(|ticks| length(scenario.clock, ticks));
+    let groups = scenario.groups.iter().enumerate().map(|(idx, group)| {
+        let seats = scenario.bodies.iter().filter(|body| body.groups.iter().any(|id| id.idx() == idx));
+        let seats: Vec<String> = seats.map(|body| body.name.clone()).collect();
+        vec![group.name.clone(), group.count.to_string(), if seats.is_empty() { "none".to_owned() } else { list(&seats) }]
+    });
+    let groups = tables::table(&["group", "parties", "bodies"], groups);
+    format!("A tick is {tick}, a run {horizon}. The space of issues has the dimension {}.\n\n{groups}", scenario.space.axes)
+}
+
+fn observation(scenario: &Scenario) -> String {
+    let [every, warm_up] = [scenario.report_every, scenario.warm_up].map(|ticks| length(scenario.clock, ticks));
+    let warm_up = if scenario.warm_up == Ticks(0) { "no warm-up".to_owned() } else { format!("a warm-up of {warm_up}") };
+    format!(
+        "**Observation.** The metrics of appendix B are read from events and state, with knowledge of the\ntruth and without effect on \
+         the run: once a run, and some every {every}, with {warm_up}.\nThe number of replicates is {}, the seed {}.\n",
+        scenario.replicates, scenario.seed
+    )
+}
+
+fn submodels(scenario: &Scenario, rules: &str) -> String {
+    let Scenario { bodies, organisation, .. } = scenario;
+    let stages = || scenario.kinds.iter().flat_map(|kind| &kind.route);
+    let routes = format!("{}\n{}\n{rules}", include_str!("routes.md"), tables::mechanisms(scenario));
+    let plan = plan_in_words(scenario).map(|(who, moves)| {
+        let moves: String = moves.iter().map(|step| format!("- It {step}.\n")).collect();
+        format!("{}\nHere the adversary is {who}.\n\n{moves}", include_str!("adversary.md"))
+    });
+    let all = [
+        ("Proposals", include_str!("proposals.md"), true),
+        ("Vigilance", include_str!("vigilance.md"), true),
+        ("Attention", include_str!("attention.md"), true),
+        ("Meetings", include_str!("meetings.md"), bodies.iter().any(|body| body.meets.is_some())),
+        ("Judgement and voice", include_str!("judgement.md"), true),
+        ("Hearings", include_str!("hearings.md"), stages().any(|stage| stage.judge != Judge::Nobody)),
+        ("Choices", include_str!("choices.md"), stages().any(|stage| matches!(stage.mechanism.asks(), Asks::Choice(_)))),
+        ("Elections", include_str!("elections.md"), bodies.iter().any(|body| body.elected.is_some())),
+        ("Rules of decision", &routes, true),
+        ("Money", include_str!("money.md"), true),
+        ("Work", include_str!("work.md"), !scenario.cells.is_empty()),
+        ("Drift", include_str!("drift.md"), true),
+        ("Satisfaction and exit", include_str!("satisfaction.md"), true),
+        ("Leverage of funders", include_str!("leverage.md"), bodies.iter().any(|body| body.kind == BodyKind::TopLevelCell)),
+        ("Protest", include_str!("protest.md"), organisation.protest.is_some()),
+        ("Reputation", include_str!("reputation.md"), organisation.reputation.is_some()),
+        ("The adversary", plan.as_deref().unwrap_or_default(), plan.is_some()),
+    ];
+    let mut text =
+        "Words in equations are the parameters of appendix A; factors side by side are multiplied, and each\n`N` is another \
+                    standard normal number. Functional forms and the constants in them are assumed.\n"
+            .to_owned();
+    let idle: Vec<String> = all.iter().filter(|(.., is_used)| !is_used).map(|(name, ..)| name.to_lowercase()).collect();
+    text.extend((!idle.is_empty()).then(|| format!("Not in use here: {}.\n", list(&idle))));
+    let used = all.iter().filter(|(.., is_used)| *is_used);
+    text.extend((1..).zip(used).map(|(n, (name, body, _))| format!("\n### 7.{n} {name}\n\n{body}")));
+    text
+}

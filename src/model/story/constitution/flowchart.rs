@@ -1,0 +1,185 @@
+//! The routes as a graph, for whatever draws it. Arrows are found by walking each route as the engine does, with a cost from every
+//! range that its limits tell apart; an ending that a rule never has gets none.
+
+use super::Clerk;
+use crate::scenario::Scenario;
+use crate::story::rules::{article, heavier, members};
+use crate::story::words::times;
+use folkmoot_base::rules::route::{self, Decider, Ending, Next, Route, Stage, Step};
+use folkmoot_base::text::{capital, visible};
+use folkmoot_base::units::{Money, StageId};
+use serde::Serialize;
+use std::collections::BTreeMap;
+
+/// The way of one kind of decision.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct Flowchart {
+    /// The request, then each stage in the order of the route, then acceptance.
+    pub stations: Vec<Station>,
+}
+
+/// One box.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct Station {
+    /// Its name; a stage has the number of its step.
+    pub title: String,
+    /// Who decides there, and how; may be empty.
+    pub text: String,
+    /// The ways out of it.
+    pub arrows: Vec<Arrow>,
+}
+
+/// One way out of a box.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct Arrow {
+    /// Whether it is taken by what passes, and not by what is blocked or lapses.
+    pub passes: bool,
+    /// When it is taken; empty for always.
+    pub label: String,
+    /// Where it leads.
+    pub to: Destination,
+}
+
+/// Where an arrow leads.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Destination {
+    /// To a box, by its place in the chart.
+    Station(usize),
+    /// Out of the route, with a word for how.
+    End(&'static str),
+}
+
+/// By ending and destination, the ranges of cost that leave a box so.
+type Outlets = BTreeMap<(usize, Destination), Vec<usize>>;
+
+/// One for each kind of decision.
+pub fn flowcharts(scenario: &Scenario) -> Vec<Flowchart> {
+    scenario.kinds.iter().map(|kind| Clerk { scenario }.flowchart(&kind.name, &kind.route)).collect()
+}
+
+/// All of them as one diagram in the language of Mermaid.
+pub fn mermaid(charts: &[Flowchart]) -> String {
+    let letter = |letter: char| if "\"#&<>`|\\$*_".contains(letter) { format!("#{};", u32::from(letter)) } else { letter.into() };
+    let literal = |text: &str| visible(text).chars().map(letter).collect::<String>();
+    let mut text = "flowchart TD\n".to_owned();
+    for (kind, chart) in charts.iter().enumerate() {
+        for (idx, station) in chart.stations.iter().enumerate() {
+            text += &match [&station.title, &station.text].map(|words| literal(words)) {
+                [title, words] if words.is_empty() => format!("  k{kind}_{idx}([\"{title}\"])\n"),
+                [title, words] => format!("  k{kind}_{idx}[\"<b>{title}</b><br>{words}\"]\n"),
+            };
+            for Arrow { passes, label, to } in &station.arrows {
+                let label = if label.is_empty() { String::new() } else { format!("|\"{}\"|", literal(label)) };
+                let to = match to {
+                    Destination::Station(idx) => idx.to_string(),
+                    Destination::End(fate) => format!("{fate}([\"{}\"])", capital(fate)),
+                };
+                text += &format!("  k{kind}_{idx} {}{label} k{kind}_{to}\n", if *passes { "-->" } else { "-.->" });
+            }
+        }
+    }
+    text
+}
+
+impl Clerk<'_> {
+    fn flowchart(&self, name: &str, route: &Route) -> Flowchart {
+        let limits = route.iter().flat_map(|stage| [stage.guard.cost_above, stage.guard.cost_at_most]).flatten();
+        let mut tops: Vec<Money> = limits.chain([Money(u64::MAX)]).collect();
+        tops.sort();
+        tops.dedup();
+        let station = |(idx, outlets): (usize, &Outlets)| {
+            let stage = idx.checked_sub(1).and_then(|at| route.get(at));
+            let title = match stage {
+                Some(stage) => format!("{idx}. {}", capital(&self.scenario.called(&stage.name))),
+                None if idx == 0 => format!("Request: {}", self.scenario.called(name)),
+                None => "Accepted".to_owned(),
+            };
+            let idle = if outlets.is_empty() { " Nothing comes here." } else { "" };
+            let text = stage.map_or_else(String::new, |stage| self.gist(stage) + idle);
+            Station { title, text, arrows: self.arrows(idx, stage, outlets, &tops) }
+        };
+        Flowchart { stations: walk(route, &tops).iter().enumerate().map(station).collect() }
+    }
+
+    fn gist(&self, stage: &Stage) -> String {
+        let who = match stage.decider {
+            Decider::Body(body) => members(self.scenario, body),
+            Decider::OwnCell | Decider::Nobody => "the members of the proposer's team".to_owned(),
+        };
+        let (told, enough) = article(self.scenario, stage, &who, "");
+        let enough = enough.map_or_else(String::new, |enough| format!("; it is blocked {enough}"));
+        let limit = stage.lapses_after.map_or_else(String::new, |limit| format!("; it lapses after {}", self.time(limit)));
+        capital(&format!("{told}{enough}{}{limit}.", heavier(self.scenario, stage)))
+    }
+
+    fn arrows(&self, idx: usize, stage: Option<&Stage>, outlets: &Outlets, tops: &[Money]) -> Vec<Arrow> {
+        let leads = stage.map(|stage| [stage.on_pass, stage.on_block, stage.on_lapse]);
+        let are_one = leads.is_some_and(|[_, block, lapse]| block == lapse);
+        let cheapest = outlets.values().map(|ranges| ranges[0]).min();
+        let arrow = |(&(ending, to), ranges): (&(usize, Destination), &Vec<usize>)| {
+            let both = are_one && outlets.contains_key(&(1, to)) && outlets.contains_key(&(2, to));
+            let case = match Ending::ALL[ending] {
+                Ending::Pass => "passes",
+                Ending::Block if both => "blocked or lapses",
+                Ending::Block => "blocked",
+                Ending::Lapse if both => return None,
+                Ending::Lapse => "lapses",
+            };
+            let often = |n: u8| if n == 2 { "twice".to_owned() } else { times(n.into()) };
+            let case = leads.map(|leads| match leads[ending] {
+                Next::Revise { at_most, .. } if to == Destination::Station(idx) => {
+                    format!("{case}: revised, {} at most", often(at_most))
+                }
+                Next::Revise { .. } => "after the last revision".to_owned(),
+                Next::Continue | Next::Reject | Next::Escalate(_) => case.to_owned(),
+            });
+            let is_fork = outlets.values().any(|other| other.iter().any(|range| !ranges.contains(range)));
+            let costs = ranges.chunk_by(|one, next| one + 1 == *next).filter(|_| is_fork).filter_map(|run| {
+                let last = run[run.len() - 1];
+                self.costs(
+                    run[0].checked_sub(1).filter(|below| Some(*below) >= cheapest).map(|below| tops[below]),
+                    (last + 1 < tops.len()).then(|| tops[last]),
+                )
+            });
+            let label: Vec<String> = case.into_iter().chain(costs.reduce(|low, high| format!("{low}, or {high}"))).collect();
+            Some(Arrow { passes: ending == 0, label: label.join(", "), to })
+        };
+        outlets.iter().filter_map(arrow).collect()
+    }
+}
+
+/// The ways out of each box, for ranges of cost that end at these `tops`.
+fn walk(route: &Route, tops: &[Money]) -> Vec<Outlets> {
+    let mut outlets = vec![Outlets::new(); route.len() + 2];
+    for (range, &cost) in tops.iter().enumerate() {
+        let (mut open, mut seen) = (vec![(0, Ending::Pass, route::begin(route, cost))], vec![false; route.len()]);
+        while let Some((from, ending, step)) = open.pop() {
+            let to = match step {
+                Step::Enter(id) | Step::Escalate(id) | Step::Revise(id, _) => {
+                    if !std::mem::replace(&mut seen[id.idx()], true) {
+                        open.extend(sequels(route, id, cost).map(|(ending, step)| (id.idx() + 1, ending, step)));
+                    }
+                    Destination::Station(id.idx() + 1)
+                }
+                Step::Passed => Destination::Station(route.len() + 1),
+                Step::Rejected | Step::Lapsed => Destination::End("fails"),
+                Step::Withdrawn => Destination::End("withdrawn"),
+            };
+            let ranges = outlets[from].entry((ending as usize, to)).or_default();
+            ranges.push(range);
+            ranges.dedup();
+        }
+    }
+    outlets
+}
+
+/// What may follow a stage, before the first revision and after the last.
+fn sequels(route: &Route, id: StageId, cost: Money) -> impl Iterator<Item = (Ending, Step)> {
+    let stage = &route[id.idx()];
+    let soonest = stage.mechanism.tempo(stage.at_meeting).soonest;
+    let may_be =
+        move |ending: &Ending| soonest[*ending as usize].is_some() || *ending == Ending::Lapse && stage.lapses_after.is_some();
+    let steps = move |ending| [0, u8::MAX].map(|revisions| (ending, route::advance(route, id, ending, cost, revisions)));
+    Ending::ALL.into_iter().filter(may_be).flat_map(steps)
+}
