@@ -139,3 +139,16 @@ fn whose_term_is_over_signs_nothing_more() {
     }
     assert!(terms > 5 && signed > 10, "{terms} terms, {signed} signatures");
 }
+
+#[test]
+fn only_those_in_office_come_to_a_meeting_whatever_the_turnout_of_all() {
+    let elected = "kind = 'council'\nelected = { by = 'team', seats = 3, term = '1 year', ballot = 'block' }";
+    for members in ["count = 20", "count = 20\nturnout = '10%'"] {
+        let scenario = board(&[("count = 2", members), ("kind = \"council\"", elected)]);
+        let (mut sim, mut present) = (Simulation::new(&scenario, 0), Vec::new());
+        while sim.step() {
+            present.extend(sim.events().iter().filter_map(|event| if let Event::Met(_, n, _) = event { Some(*n) } else { None }));
+        }
+        assert_eq!(present, [3; 8], "{members}");
+    }
+}

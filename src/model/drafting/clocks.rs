@@ -61,8 +61,9 @@ pub fn void_meetings(world: &World) -> Vec<Defect> {
         let quorum = meets.quorum?;
         let members: Vec<usize> =
             world.seats().members(BodyId::at(idx)).map(|party| world.parties().group()[party.idx()].idx()).collect();
-        let of_group =
-            |alike: &[usize]| binomial::probabilities(alike.len() as u32, scenario.groups[alike[0]].attendance(meets).value());
+        let of_group = |alike: &[usize]| {
+            binomial::probabilities(alike.len() as u32, scenario.groups[alike[0]].attendance(body, meets).value())
+        };
         let present = members.chunk_by(usize::eq).map(of_group).fold(vec![1.0], |sum, group| convolution(&sum, &group));
         let seats = members.len() as u64;
         let needed = quorum.ceil_of(seats);

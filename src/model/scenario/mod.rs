@@ -149,9 +149,9 @@ pub struct Scenario {
 }
 
 impl Group {
-    /// Probability that a member comes to one of these meetings, 0 to 1.
-    pub fn attendance(&self, meets: &Meetings) -> Ratio {
-        self.turnout.unwrap_or(meets.attendance)
+    /// Probability that a member comes to one of a body's meetings, 0 to 1. The turnout of all says nothing of those elected.
+    pub fn attendance(&self, body: &Body, meets: &Meetings) -> Ratio {
+        self.turnout.filter(|_| body.elected.is_none()).unwrap_or(meets.attendance)
     }
 
     /// Its parties, by number.

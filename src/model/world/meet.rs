@@ -69,7 +69,8 @@ impl<'s> World<'s> {
     pub(in crate::world) fn apologies(&self, body: BodyId) -> Option<impl Iterator<Item = PartyId>> {
         let (meets, subject) = self.meeting(body)?;
         let is_excused = move |party: &PartyId| {
-            let attendance = self.scenario.groups[self.parties.group[party.idx()].idx()].attendance(meets);
+            let attendance =
+                self.scenario.groups[self.parties.group[party.idx()].idx()].attendance(&self.scenario.bodies[body.idx()], meets);
             let known = (1.0 - attendance.value()) * self.scenario.organisation.prices.apologies.value();
             self.luck_of(*party, Purpose::Attendance, subject) > 1.0 - known
         };
@@ -88,11 +89,12 @@ impl<'s> World<'s> {
         let World { hall, seats, dice, parties, .. } = self;
         hall.present.clear();
         for run in seats.runs(id) {
-            let attendance = self.scenario.groups[run.group].attendance(meets).value();
+            let attendance = self.scenario.groups[run.group].attendance(&self.scenario.bodies[id.idx()], meets).value();
             let mut stream = dice.stream(Purpose::Attendance, subject, self.scenario.groups[run.group].key, 0);
             for k in 0..run.len {
                 let party = PartyId(run.first.0 + k);
-                if (stream.uniform() < attendance || musters && parties.bought[party.idx()]) && parties.active[party.idx()] {
+                let comes = stream.uniform() < attendance || musters && parties.bought[party.idx()];
+                if comes && parties.active[party.idx()] && seats.is_held(id, run.seat + k) {
                     hall.present.push(party);
                 }
             }
