@@ -127,7 +127,8 @@ fn at_full_approval(scenario: &Scenario) -> String {
         text += &format!("if all that is submitted were approved, cells would be busy: {}\n", loads.join(", "));
     }
     if let Some(months) = outlook.runway_months {
-        text += &format!("and the money would last {months:.1} months, and a run lasts {:.1}\n", outlook.horizon_months);
+        text += if loads.is_empty() { "if all that is submitted were approved," } else { "and" };
+        text += &format!(" the money would last {months:.1} months, and a run lasts {:.1}\n", outlook.horizon_months);
     }
     text
 }

@@ -131,6 +131,7 @@ fn row(scenario: &Scenario, stage: &Stage, totals: &StageTotals) -> Vec<String> 
     let is_mixed = body(scenario, stage).is_some_and(|body| body.groups.len() > 1);
     let group = totals.top_group.as_ref().filter(|_| is_mixed).map(|name| scenario.called(name)).zip(totals.turned_by_top_group);
     let turned = match group.or(totals.turned_by_one.filter(|_| counts.ended() > 0).map(|n| ("one member".to_owned(), n))) {
+        None if counts.ended() > 0 && stage.mechanism.asks() != Asks::Nothing => "cannot be told".to_owned(),
         None => "-".to_owned(),
         Some((_, 0)) => "nobody alone".to_owned(),
         Some((who, n)) => format!("{who}, {}", percent(n, counts.ended())),

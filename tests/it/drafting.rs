@@ -113,6 +113,7 @@ const PLANTED: &[(Flaw, &[(&str, &str)])] = &[
         ("VETO & 0.optimistic.grounds=[]", "0.optimistic"),
         ("VETO & 0.optimistic.judged_by=office & 0.optimistic.bond=50 & people.founder.purse=100", "0.optimistic"),
         ("VETO, on_block = 'continue'", "0"),
+        ("VETO, on_block.escalate = 'vote'; VOTE, only = 'escalated', on_block = 'continue'", "1"),
         ("VETO & 0.optimistic.body=assembly & people.members.turnout=20% & 0.optimistic.objections.seats=20",
             "fewer objections & 0.optimistic.objections.seats=4"),
     ]),

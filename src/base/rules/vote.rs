@@ -327,7 +327,10 @@ impl Rule for Vote {
         Prose::of(format!("{what} goes to a vote of {who}{meeting}{period}"))
             .then(self.majority.provisions())
             .and_any(self.approval.map(|share| format!("besides, at least {} of all votes must be in favour", exact_part(share))))
-            .then(self.quorum.provisions(self.rounding, article.votes))
+            // How many must come to a meeting is its body's to say.
+            .then(
+                (meeting.is_empty() || self.quorum != Quorum::None).then(|| self.quorum.provisions(self.rounding, article.votes)),
+            )
             .and_any(self.early.provision())
             .and_any(self.late.provision(time))
             .and_if(self.asks_again(), "a ballot may be changed until the vote ends")

@@ -79,6 +79,10 @@ fn unheard(world: &World, venue: &Venue, body: &Body, seats: &[SeatHolder]) -> O
     let (path, message, hint) = if stage.on_block == Next::Continue && stage.on_pass == Next::Continue {
         let message = "objections stop nothing here: what is blocked goes on like what has passed".to_owned();
         (venue.path("on_block"), message, "write `on_block = \"reject\"`".to_owned())
+    } else if let Some(appeal) = idle_appeal(venue) {
+        let message =
+            format!("objections stop nothing: they lead to `{}`, and what is refused there goes on", appeal.stage().name);
+        (appeal.path("on_block"), message, "write `on_block = \"reject\"`".to_owned())
     } else if rule.grounds().is_some_and(<[_]>::is_empty) {
         let message = "no ground counts, so that every objection is struck".to_owned();
         (venue.rule_path("grounds"), message, "name some, as in `grounds = [\"self_dealing\", \"over_budget\"]`".to_owned())
@@ -89,6 +93,15 @@ fn unheard(world: &World, venue: &Venue, body: &Body, seats: &[SeatHolder]) -> O
         return None;
     };
     Some(Defect::new(Flaw::FutileObjections, path, message, hint))
+}
+
+/// The vote that objections lead to, where its no counts as much as its yes.
+fn idle_appeal<'s>(venue: &Venue<'s>) -> Option<Venue<'s>> {
+    let Next::Escalate(id) = venue.stage().on_block else { return None };
+    let appeal = Venue { id, ..*venue };
+    let stage = appeal.stage();
+    let is_idle = stage.on_block == Next::Continue && stage.on_pass == Next::Continue;
+    (is_idle && appeal.body().is_some() && !appeal.takes_objections()).then_some(appeal)
 }
 
 /// A group that has a part of the votes, or a voice of its own, and nothing to weigh them by.

@@ -78,8 +78,9 @@ fn collect(path: &str, node: &Node, author: &Document, numbers: &mut Vec<Paramet
             }
         }
         value @ (DeValue::Integer(_) | DeValue::Float(_) | DeValue::String(_)) => {
-            // Members of a group come from the author's list or table, never from a default.
-            let by_author = author.says(path) || path.starts_with("people.") && path.split('.').nth(2) == Some("members");
+            // Members of a group and their number come from the author's list or table, never from a default.
+            let by_author =
+                author.says(path) || path.starts_with("people.") && matches!(path.split('.').nth(2), Some("members" | "count"));
             let said = quantity(value).map(|(number, unit)| Parameter { path: path.to_owned(), number, unit, by_author });
             numbers.extend(said);
         }

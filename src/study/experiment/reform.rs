@@ -27,6 +27,9 @@ pub const FINAL_FACTOR: u64 = 5;
 /// What is never decided is never decided wrongly: a change that raises this metric by more than so much is no finalist.
 const STALLING: (&str, f64) = ("open_at_horizon_share", 0.01);
 
+/// A gain below this part of the goal's value is no reason to change a rule, however sure it is.
+const LEAST_GAIN: f64 = 0.005;
+
 /// What is asked for.
 pub struct ReformRequest<'a> {
     /// The scenario as it is.
@@ -77,9 +80,11 @@ pub struct RuleEffect {
 }
 
 impl Reform {
-    /// Whether it serves the goal by more than chance.
+    /// Whether it serves the goal by more than chance, and by enough to matter.
     pub fn helps(&self) -> bool {
-        self.effects[0].is_some_and(|effect| effect.is_gain == Some(true))
+        self.effects[0].is_some_and(|effect| {
+            effect.is_gain == Some(true) && (effect.after - effect.before).abs() >= LEAST_GAIN * effect.before.abs()
+        })
     }
 
     fn gain(&self, goal: &Column) -> f64 {

@@ -146,7 +146,7 @@ fn last_stages(scenario: &Scenario, ring: &InsidersFile) -> Vec<Amendment> {
 const SAFEGUARDS: [(&str, &str, &str); 8] = [
     ("it takes half of all votes", "approval", "\"50%\""),
     ("it takes a tenth of all votes", "approval", "\"10%\""),
-    ("it takes two thirds", "majority", "{ at_least = \"2/3\" }"),
+    ("it takes two thirds of the votes for and against", "majority", "{ at_least = \"2/3\" }"),
     ("nobody has more than 1 % of the votes", "cap", "\"1%\""),
     ("votes count by what each has given", "weight", "\"contribution\""),
     ("one member, one vote", "weight", "\"per_seat\""),
@@ -157,8 +157,8 @@ const SAFEGUARDS: [(&str, &str, &str); 8] = [
 /// What else they may say, likewise.
 const ALTERNATIVES: [(&str, &str, &str); 4] = [
     ("more yes than no is enough", "majority", "\"half\""),
-    ("it takes three fifths", "majority", "{ at_least = \"3/5\" }"),
-    ("it takes three quarters", "majority", "{ at_least = \"3/4\" }"),
+    ("it takes three fifths of the votes for and against", "majority", "{ at_least = \"3/5\" }"),
+    ("it takes three quarters of the votes for and against", "majority", "{ at_least = \"3/4\" }"),
     ("there is no quorum", "quorum", NONE),
 ];
 

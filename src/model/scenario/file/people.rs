@@ -127,8 +127,8 @@ people! {
     /// assumed.
     attention: Attention => Distribution,
     /// Probability that a member takes part, 0 to 1: in a stage with a deadline, however long and whatever is at stake, in place
-    /// of `attention`; at a meeting, in place of its `attendance`. Whoever proposes takes part before a deadline in any case.
-    /// Absent: it follows from those two.
+    /// of `attention`; at a meeting, in place of its `attendance`, unless the body is elected. Whoever proposes takes part before a
+    /// deadline in any case. Absent: it follows from those two.
     turnout: Ratio => Option<Ratio>,
     /// Whether attention is per item instead of shared among the open items. Default: false.
     alone: bool => bool,

@@ -83,6 +83,7 @@ impl Clerk<'_> {
         let n = body.members(&scenario.groups);
         let is_own_group = matches!(body.groups[..], [only] if scenario.people(only.idx()) == name);
         let seats = match (is_own_group || n == 0, name.ends_with('s')) {
+            _ if body.elected.is_some() => format!("the seats of the {name} are open to {}", list(&groups)),
             (true, true) => format!("{} form a body", so_many(&name, n)),
             (true, false) => format!("the {name} has {}", headcount(n)),
             (false, true) => format!("the body of {name} consists of {}", list(&groups)),
@@ -96,12 +97,16 @@ impl Clerk<'_> {
             .and_any(body.federation.as_ref().map(|federation| federation.provision(&groups)))
             .then(body.elected.as_ref().map(|election| election.provisions(&self.the(election.by), &|length| self.time(length))))
             .and_any(body.drawn.map(|seats| format!("for each request, {} of them must be drawn by lot to decide", heads(seats))))
-            .then(body.meets.as_ref().map(|meets| self.meetings(meets)))
+            .then(
+                body.meets
+                    .as_ref()
+                    .map(|meets| self.meetings(meets, if body.elected.is_some() { "those in office" } else { "the members" })),
+            )
             .then(budget)
     }
 
-    fn meetings(&self, meets: &Meetings) -> Prose {
-        let quorum = |share| format!("it can decide only if at least {} of the members are present", exact_part(share));
+    fn meetings(&self, meets: &Meetings, who: &str) -> Prose {
+        let quorum = |share| format!("it can decide only if at least {} of {who} are present", exact_part(share));
         let slots = |slots| format!("it takes up at most {}, the oldest first", counted(slots, "item"));
         Prose::of(format!("a meeting is held every {}", self.time(meets.every)))
             .and_any(meets.quorum.map(quorum))
