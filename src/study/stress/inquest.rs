@@ -81,7 +81,7 @@ pub fn remedies(lab: &mut Lab, scenario: &Scenario, terms: &Terms, holes: &Holes
     let mut field = inquest.bearable(&as_it_is, all)?;
     let n_too_costly = n_tried - field.len();
     let seconds = field.clone();
-    let patches = inquest.sift(&as_it_is, &mut field)?;
+    let mut patches = inquest.sift(&as_it_is, &mut field)?;
     inquest.rank(&mut field, "known plans", terms.runs / 4)?;
     shorten(&mut field, 2 * N_FINALISTS, 4);
     inquest.replan(&mut field, "first answers", terms.runs * 2 / 3)?;
@@ -103,6 +103,12 @@ pub fn remedies(lab: &mut Lab, scenario: &Scenario, terms: &Terms, holes: &Holes
     let mut baseline = inquest.verdict(&as_it_is)?;
     let mut verdict = |one| inquest.verdict(one).map(|remedy| remedy.against(&baseline));
     let mut changes = best_first(field.iter().map(&mut verdict).collect::<Result<_, Halt>>()?);
+    // The few runs of the sifting may have erred either way.
+    changes.retain(|change| change.helps() || change.hinders(worst));
+    for (at, (patch, hole)) in patches.iter_mut().zip(&holes.holes).enumerate() {
+        let all = changes.iter().map(|one| (one.change.clone(), one.old_plans[at].unwrap_or_default()));
+        *patch = patch.take().into_iter().chain(all).find(|(_, left)| 2.0 * left.mean < hole.damage.mean);
+    }
     let adds = |pair: &Remedy| changes.iter().all(|one| pair.relief.mean > one.relief.mean + HELPS);
     let mut pair = pairs.first().map(verdict).transpose()?.filter(adds);
     let rules_of =
@@ -162,7 +168,7 @@ impl Inquest<'_, '_> {
             let best = (0..n_changes).find(|change| dent(*change, at) > 0.9 * most).map(|change| &field[change]);
             let judge = |best: &Candidate| Search::new(self.lab, &best.rules, terms, "verdict")?.judge(&hole.adversary);
             let left = best.map(judge).transpose()?.map(|attack| attack.map(|attack| attack.damage).unwrap_or_default());
-            patches.push(best.map(|best| best.change.clone()).zip(left.filter(|left| 2.0 * left.mean < hole.damage.mean)));
+            patches.push(best.map(|best| best.change.clone()).zip(left));
         }
         let mut dents = (0..n_changes).map(|change| dent(change, 0));
         field.retain(|_| dents.next() > Some(LEAST_DENT));

@@ -58,6 +58,11 @@ impl Remedy {
         self.relief.low > 0.0 && (self.relief.mean > HELPS || self.new_plans.iter().flatten().all(|plan| plan.gain.mean <= 0.0))
     }
 
+    /// Whether the plan of the first hole surely takes less than it did, or costs a quarter more.
+    pub(super) fn hinders(&self, hole: &Attack) -> bool {
+        self.old_plans[0].is_none_or(|left| left.high < hole.damage.low) || self.old_price > Some(1.25 * hole.price.mean)
+    }
+
     /// Takes a plan for that of each adversary who can afford it, if it pays and does clearly more damage.
     pub(super) fn consider(&mut self, attack: &Attack, terms: &[Terms; 2]) {
         for (terms, plan) in terms.iter().zip(&mut self.new_plans) {
