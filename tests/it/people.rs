@@ -447,3 +447,67 @@ selective = false
 [[decisions.operational.route]]
 vote = { body = "assembly", period = "3 days" }
 "#;
+
+/// Six who see everything, care about the course alone, and send back what they dislike.
+const CIRCLE: &str = r#"
+schema = 1
+question = "?"
+horizon = "1 year"
+space.step_noise = 0.5
+bodies.circle.kind = "council"
+cells.team = { members = 5, work = { arrivals = "1 per week", size = 1000, merit = 0.3, risk = 0, selective = false } }
+decisions.operational.route = [{ consent = { body = "circle" }, on_block.revise = { at_most = 3, takes = "1 day" } }]
+[people.six]
+archetype = "domain_expert"
+count = 6
+seats = ["circle"]
+attention = 5
+context = 1
+rho = 0
+theta = 0
+stake = 3
+ideal_spread = 0.3
+"#;
+
+#[test]
+fn an_objection_that_led_to_a_revision_was_not_overruled() {
+    let exits = |sets: &[(&str, &str)]| mean(&load(CIRCLE, sets), "exits", 30);
+    let (thick_skinned, unheard) = (("feelings.overruled", "0"), ("decisions.operational.route.0.on_block", "continue"));
+    assert_eq!(exits(&[]).to_bits(), exits(&[thick_skinned]).to_bits());
+    assert!(exits(&[unheard]) > exits(&[unheard, thick_skinned]));
+}
+
+/// Five who object to nothing dread a bad request while it waits, and then vote it down. Nothing else happens.
+const SCARE: &str = r#"
+schema = 1
+question = "?"
+horizon = "1 year"
+space = { step_share = 0, step_noise = 0 }
+bodies = { all.kind = "council", office.kind = "council" }
+people.clerk = { archetype = "domain_expert", count = 1, seats = ["office"], exit_threshold = -99 }
+proposals.ideas = { body = "office", kind = "grant", size = 1000, arrivals = "1 per 180 days", selective = false, merit = -4, pays = "at_once" }
+exit = { takes = "pro_rata", notice = { length = "30 days", retractable = true } }
+decisions.grant.route = [
+    { optimistic = { body = "all", window = "2 days", objections = { seats = 2 } } },
+    { timelock = { delay = "3 days" } },
+    { vote = { body = "all", period = "2 days" } },
+]
+[people.five]
+archetype = "domain_expert"
+count = 5
+seats = ["all"]
+pledge = 400
+attention = 20
+context = 1
+theta = 99
+trust = 0
+exit_threshold = -0.5
+ideal_spread = 0
+"#;
+
+#[test]
+fn a_notice_is_taken_back_once_what_was_feared_is_rejected() {
+    let bound = mean(&load(SCARE, &[("exit.notice.retractable", "false")]), "exits", 30);
+    let free = mean(&load(SCARE, &[]), "exits", 30);
+    assert!(bound > 3.0 && free < 1.0, "{bound} leave who cannot take it back, {free} who can");
+}

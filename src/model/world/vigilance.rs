@@ -158,12 +158,11 @@ impl World<'_> {
         if is_executed && self.proposals.diverted[proposal.idx()] > Money(0) {
             return;
         }
-        let World { concerns: Concerns { fears, .. }, parties, .. } = self;
-        fears.retain(|fear| {
-            let is_over = fear.proposal == proposal;
-            parties.satisfaction[fear.party.idx()] += if is_over && !is_executed { fear.felt } else { 0.0 };
-            !is_over
-        });
+        let World { concerns: Concerns { fears, .. }, parties, climate, .. } = self;
+        for fear in fears.extract_if(.., |fear| fear.proposal == proposal).filter(|_| !is_executed) {
+            parties.satisfaction[fear.party.idx()] += fear.felt;
+            climate.stir();
+        }
     }
 
     /// Somebody tells others that money would go astray: they believe it by half, and look.
