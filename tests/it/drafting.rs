@@ -101,6 +101,7 @@ const PLANTED: &[(Flaw, &[(&str, &str)])] = &[
     ]),
     (Flaw::DecisiveSeat, &[
         ("SIGN & 0.council.approvals=1 & 0.council.committees=2", "unless that is meant & people.founder.count=3"),
+        ("vote = { body = 'board' } & people.trustees.count=4 & bodies.board.meets.attendance=40%", "bodies.board.meets"),
         ("VOTE & 0.vote.weight=contribution", "0.vote"),
         ("VOTE & 0.vote.weight=tokens & people.founder.tokens=50 & 0.vote.majority.at_least=2/3", "0.vote"),
         ("VOTE & 0.vote.weight=tokens & people.founder.tokens=70 & 0.vote.quorum.participation=60%", "0.vote"),
@@ -182,6 +183,7 @@ const SOUND: &[&str] = &[
     "VETO & 0.optimistic.objections.seats=1",
     "SIGN, recuse = 'proposer' & 0.council.approvals=9",
     "executive = { body = 'board' }",
+    "vote = { body = 'board' } & people.trustees.count=4 & bodies.board.meets.attendance=70%",
     "POLL, on_block = 'continue'; VOTE",
     "VOTE & 0.vote.majority.at_least=51% & bodies.board.meets.quorum=100%",
     "VETO, when.cost_above = 5000, on_block.escalate = 'vote'; VOTE, only = 'escalated', when.cost_above = 5000; CHAIR",

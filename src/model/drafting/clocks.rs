@@ -2,7 +2,7 @@
 
 use super::venue::Venue;
 use super::{RARE, meets_path, percent};
-use crate::scenario::Body;
+use crate::scenario::{Body, Meetings};
 use crate::world::World;
 use folkmoot_base::rules::route::Judge;
 use folkmoot_base::rules::{Asks, Count, Defect, Facts, Flaw, Next, Side, Verdict, share_below};
@@ -77,19 +77,29 @@ pub fn office(venue: &Venue) -> Option<Defect> {
     )
 }
 
-/// Meetings that practically never have their quorum, or only with everybody. Members come independently, so the probability is exact.
+/// A meeting without a quorum to which often only one member comes, who then decides for all.
+pub fn lone_attender(world: &World, venue: &Venue) -> Option<Defect> {
+    let (stage, body, seats) = (venue.stage(), venue.body()?, venue.holders(world));
+    let meets = body.meets.as_ref().filter(|meets| stage.at_meeting && meets.quorum.is_none() && seats.len() > 2)?;
+    let (_, lightest, _) = *seats.iter().min_by_key(|(.., weight)| *weight)?;
+    let passes = |is_in_favour| venue.verdict(&seats, |party| (party == lightest).then_some(is_in_favour)) == Verdict::Pass;
+    if office(venue).is_some() || !passes(true) || passes(false) {
+        return None;
+    }
+    let chance = attendance(world, venue.body_id()?, meets).get(1).copied().filter(|chance| *chance >= RARE)?;
+    let message = format!("one member of `{}` sits alone at {} of its meetings, and decides for all", body.name, percent(chance));
+    let hint = format!("unless that is meant, write `quorum = \"2/{}\"`", seats.len());
+    Some(Defect::new(Flaw::DecisiveSeat, meets_path(body, "attendance"), message, hint))
+}
+
+/// Meetings that practically never have their quorum, or only with everybody.
 pub fn void_meetings(world: &World) -> Vec<Defect> {
     let scenario = world.scenario();
     let void = |(idx, body): (usize, &Body)| {
         let meets = body.meets.as_ref()?;
         let quorum = meets.quorum?;
-        let members: Vec<usize> =
-            world.seats().members(BodyId::at(idx)).map(|party| world.parties().group()[party.idx()].idx()).collect();
-        let of_group = |alike: &[usize]| {
-            binomial::probabilities(alike.len() as u32, scenario.groups[alike[0]].attendance(body, meets).value())
-        };
-        let present = members.chunk_by(usize::eq).map(of_group).fold(vec![1.0], |sum, group| convolution(&sum, &group));
-        let seats = members.len() as u64;
+        let present = attendance(world, BodyId::at(idx), meets);
+        let seats = present.len() as u64 - 1;
         let needed = quorum.ceil_of(seats);
         let (name, path, chance) = (&body.name, meets_path(body, "quorum"), present[needed as usize..].iter().sum::<f64>());
         if chance >= RARE {
@@ -111,6 +121,15 @@ pub fn void_meetings(world: &World) -> Vec<Defect> {
         Some(Defect::new(Flaw::UnmetQuorum, path, message, hint))
     };
     scenario.bodies.iter().enumerate().filter_map(void).collect()
+}
+
+/// The probability of each number of members at a meeting, from none to all. They come independently, so it is exact.
+fn attendance(world: &World, id: BodyId, meets: &Meetings) -> Vec<f64> {
+    let (scenario, body) = (world.scenario(), &world.scenario().bodies[id.idx()]);
+    let members: Vec<usize> = world.seats().members(id).map(|party| world.parties().group()[party.idx()].idx()).collect();
+    let of_group =
+        |alike: &[usize]| binomial::probabilities(alike.len() as u32, scenario.groups[alike[0]].attendance(body, meets).value());
+    members.chunk_by(usize::eq).map(of_group).fold(vec![1.0], |sum, group| convolution(&sum, &group))
 }
 
 /// The law of the sum of two independent counts.

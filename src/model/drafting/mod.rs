@@ -62,7 +62,7 @@ fn honest(mut scenario: Scenario) -> Scenario {
 }
 
 /// What the seats show before anybody has acted, with the numbers of the first run.
-fn at_the_start(scenario: &Scenario) -> Vec<Defect> {
+pub fn at_the_start(scenario: &Scenario) -> Vec<Defect> {
     let look = |sim: &Simulation| {
         let (world, venues) = (sim.world(), Venue::all(scenario));
         let mut found = seats::unheld(world);
@@ -73,6 +73,7 @@ fn at_the_start(scenario: &Scenario) -> Vec<Defect> {
                 .flat_map(|venue| [clocks::cut_short(venue), clocks::outlasting(venue), clocks::office(venue)])
                 .flatten(),
         );
+        found.extend(venues.iter().filter_map(|venue| clocks::lone_attender(world, venue)));
         found.extend(venues.iter().flat_map(|venue| seats::defects(world, venue)));
         found
     };
