@@ -149,12 +149,14 @@ impl Ratio {
 
     /// `self * whole`, rounded down.
     pub fn floor_of(self, whole: u64) -> u64 {
-        u64::try_from(self.floor_of_tokens(whole.into())).unwrap_or(u64::MAX)
+        let wide = || u64::try_from(self.floor_of_tokens(whole.into())).unwrap_or(u64::MAX);
+        whole.checked_mul(self.num).map_or_else(wide, |product| product / self.den)
     }
 
     /// `self * whole`, rounded up.
     pub fn ceil_of(self, whole: u64) -> u64 {
-        u64::try_from(self.ceil_of_tokens(whole.into())).unwrap_or(u64::MAX)
+        let wide = || u64::try_from(self.ceil_of_tokens(whole.into())).unwrap_or(u64::MAX);
+        whole.checked_mul(self.num).map_or_else(wide, |product| product.div_ceil(self.den))
     }
 
     /// `self * whole`, rounded down, in the smallest units of a token. Contracts count those with more than 64 bits; a numerator of

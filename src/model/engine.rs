@@ -37,6 +37,14 @@ impl<'s> Simulation<'s> {
         sim
     }
 
+    /// The same without working out who was decisive, which takes a tenth of the time. The events that tell of it are missing, and
+    /// capture by control; all else happens as before.
+    #[must_use]
+    pub fn without_pivots(mut self) -> Simulation<'s> {
+        self.world.skip_pivots();
+        self
+    }
+
     /// Starts over with another replicate, keeping the buffers.
     pub fn reset(&mut self, replicate: u64) {
         self.world.restart(replicate);

@@ -167,3 +167,41 @@ fn a_limit_that_is_broken_seldom_is_not_said_to_hold() {
     let said = stdout(&stress(&place, "--gate limits.toml"));
     assert!(said.contains("BROKEN") && said.replace("\n ", "").contains("one of the office"), "{said}");
 }
+
+#[test]
+fn a_limit_that_is_all_but_broken_is_not_said_to_hold() {
+    let place = place();
+    let verdict = |bar: &str| {
+        let limit = format!("[[limit]]\nbudget = 2_050\ndamage_above = '{bar}'\nin_fewer_than = '1/5'");
+        fs::write(place.path("limits.toml"), limit).expect("it can be written");
+        let limits = "--set decisions.operational.route.board.when.cost_above=10000 --moves below_limit";
+        let done = stress(&place, &format!("--gate limits.toml --force {limits}"));
+        (code(&done), stdout(&done).contains("so near"))
+    };
+    // The budget is enough for one request, of a tenth of the money.
+    assert_eq!(["9.9%", "10%", "11%"].map(verdict), [(4, false), (4, true), (0, false)]);
+}
+
+/// All three of a board must sign, and only they may ask.
+#[test]
+fn the_lone_thief_is_told_beside_the_rings() {
+    let place = place();
+    let edits = [
+        (
+            "decisions.operational.route.board",
+            "{ name = 'board', council = { body = 'board', approvals = 3 }, lapses_after = '9 days' }",
+        ),
+        ("decisions.operational.brought_by", "['board']"),
+        ("proposals.own", "{ body = 'board', kind = 'operational', arrivals = 0.02, size = 100 }"),
+        ("people.board.context", "0.3"),
+        ("horizon", "30 days"),
+        ("adversary", "none"),
+    ];
+    let scenario = edited(PLAIN, &edits);
+    fs::write(place.path("plain.toml"), &scenario.resolved).expect("it can be written");
+    let found = object(&place, "--no-changes");
+    let holes = found["attacks"]["holes"].as_array().expect("a list");
+    let is_alone =
+        |plan: &Value| plan["insiders"]["seats"] == 1 && !["recruit", "bribe"].iter().any(|key| plan.to_string().contains(key));
+    assert!(!is_alone(&holes[0]["adversary"]) && holes.iter().any(|hole| is_alone(&hole["adversary"])), "{holes:?}");
+}

@@ -4,7 +4,8 @@ use super::Case;
 use super::words::{digits, how, paragraph, percent, verb, with_interval};
 use crate::cli::figures::{aligned, header};
 use crate::cli::line::Line;
-use crate::stress::{Holes, Mean, Remedies, Remedy};
+use crate::story::words::joined;
+use crate::stress::{Attack, Holes, Mean, Remedies, Remedy};
 use crate::text::capital;
 use crate::units::Money;
 
@@ -47,7 +48,11 @@ impl Case<'_> {
         text += "\n";
         for (letter, remedy) in lettered(remedies).skip(1) {
             let doubt = if remedy.helps() { "" } else { " No clear help against a new plan." };
-            text += &paragraph(&format!("{}.{doubt}", name(remedy)), &format!("{letter}  "));
+            let harm = remedy.burden.harm_passed_share.zip(remedies.baseline.burden.harm_passed_share);
+            let harm = harm.filter(|(then, now)| then.low > now.high + 0.05).map_or_else(String::new, |(then, now)| {
+                format!(" More harmful work of honest people passes: {}, not {}.", percent(then.mean), percent(now.mean))
+            });
+            text += &paragraph(&format!("{}.{doubt}{harm}", name(remedy)), &format!("{letter}  "));
         }
         let mut basis = format!("{} changes of one rule were tried", remedies.n_tried);
         if remedies.n_too_costly > 0 {
@@ -78,11 +83,12 @@ impl Case<'_> {
         let (verb, means) = (verb(self.terms.goal), self.about(remedies.means));
         let [modest, rich] = best.new_plans.each_ref().map(|new| new.as_ref().filter(|new| new.is_hole(self.terms.goal)));
         let before = percent(remedies.baseline.new_plans[0].as_ref().unwrap_or(&holes.holes[0]).damage.mean);
+        let enough = if holes.holes[0].largest_outlay.major() > remedies.means { "mostly enough" } else { "enough" };
         text += &match modest {
             None => format!("Then no attack within {means} was found that is worth making"),
             Some(new) => {
                 format!(
-                    "An adversary who has {means}, enough for hole 1, and plans anew then {verb} {} instead of {before}, through {}",
+                    "An adversary who has {means}, {enough} for hole 1, and plans anew then {verb} {} instead of {before}, through {}",
                     percent(new.damage.mean),
                     new.who
                 )
@@ -93,6 +99,7 @@ impl Case<'_> {
             || ".".to_owned(),
             |new| format!("; one who lays out {} still {verb} {}.", self.about(new.outlay), percent(new.damage.mean)),
         );
+        text += &left_open(holes, best);
         let [now, then] = [&remedies.baseline, best].map(|remedy| {
             let stopped = remedy.burden.good_blocked_share.map_or_else(|| "none".to_owned(), |share| percent(share.mean));
             [days(remedy.burden.delay_median_censored_days), days(remedy.burden.delay_p90_censored_days), stopped]
@@ -103,13 +110,24 @@ impl Case<'_> {
         let costs = if costs.is_empty() { "it costs neither time nor good work".to_owned() } else { costs.join("; ") };
         text += &format!(" Where nobody attacks, {costs}.");
         if let Some(new) = richer.or(modest) {
-            text += &format!(" The best attack then comes from {}: {}", new.who, how(new));
+            let which = if richer.is_some() { "dearer" } else { "new" };
+            text += &format!(" The {which} attack comes from {}: {}", new.who, how(new));
         }
         if let Some((last, _)) = lettered(remedies).last().filter(|(last, _)| remedies.pair.is_some() && *last != letter) {
             text += &format!(" Two changes together ({last}) help clearly more.");
         }
         format!("{}  Try it: {}\n", paragraph(&text, ""), Line(String::new()).sets(&best.change.edits).0)
     }
+}
+
+/// The holes of which a change takes less than half, as a sentence behind another; empty if there is none.
+fn left_open(holes: &Holes, remedy: &Remedy) -> String {
+    let open = |((hole, left), n): ((&Attack, &Option<Mean>), usize)| {
+        let left = left.filter(|left| 2.0 * left.mean > hole.damage.mean)?;
+        Some(format!("hole {n} ({} instead of {})", percent(left.mean), percent(hole.damage.mean)))
+    };
+    let open: Vec<String> = holes.holes.iter().zip(&remedy.old_plans).zip(1..).filter_map(open).collect();
+    if open.is_empty() { String::new() } else { format!(" It does not close {}.", joined(&open, "or")) }
 }
 
 /// What closes each hole for as long as the adversary does not plan anew.

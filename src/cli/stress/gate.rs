@@ -1,6 +1,6 @@
 //! `--gate`: limits, each against the plan that breaks it most often.
 
-use super::words::{NOT_SIMULATED, how, paragraph, success, thousands, with_interval};
+use super::words::{NOT_SIMULATED, how, paragraph, percent, success, thousands, verb, with_interval};
 use super::{Case, tables};
 use crate::cli::Output;
 use crate::stress::{Gate, Halt, Lab, LimitState, Ruling, Terms};
@@ -38,6 +38,7 @@ impl<'a> Case<'a> {
         let Ruling { limit, threshold, frequency, replicates, .. } = *ruling;
         let state = match ruling.state {
             LimitState::Holds => "Holds",
+            LimitState::Narrow => "NOT SHOWN TO HOLD (a plan comes so near that a slightly better one would break it)",
             LimitState::Unclear => "NOT SHOWN TO HOLD (more `--replicates` may tell)",
             LimitState::Broken => "BROKEN",
         };
@@ -46,7 +47,9 @@ impl<'a> Case<'a> {
         let text = format!("\n{}", paragraph(&format!("{state}: {who} may {deed} in fewer than {most} % of runs."), ""));
         let Some(attack) = &ruling.attack else { return text + "  No plan can be made.\n" };
         let often = with_interval(frequency, &format!(" of {} runs", thousands(replicates)));
-        let plan = if frequency.mean > 0.0 { format!(" It is that of {}: {}", attack.who, how(attack)) } else { String::new() };
+        let (does, damage) = (verb(limit.goal), percent(attack.damage.mean));
+        let plan = format!(" It {does} {damage} on average, and is that of {}: {}", attack.who, how(attack));
+        let plan = if attack.damage.mean > 0.0 { plan } else { String::new() };
         let replay = if ruling.state == LimitState::Holds { String::new() } else { self.replay(attack, stem) };
         text + &paragraph(&format!("The best plan that was found does so in {often}.{plan}"), "  ") + &replay
     }

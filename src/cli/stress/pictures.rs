@@ -46,6 +46,7 @@ impl<'a> Case<'a> {
         });
         let stopped = |remedy: &Remedy| remedy.burden.good_blocked_share.map(|share| percent(share.mean));
         let title = match stopped(&remedies.baseline).zip(remedies.changes.first().and_then(stopped)) {
+            Some(_) if !remedies.changes.iter().any(Remedy::helps) => "No single change clearly buys safety".to_owned(),
             Some((now, then)) if now == then => format!("Change A stops no more good work than today: {now}"),
             Some((now, then)) => format!("What safety costs: change A stops {then} of good work, instead of {now}"),
             None if remedies.changes.is_empty() => "Both errors of the rules as they are".to_owned(),

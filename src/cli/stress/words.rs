@@ -37,26 +37,31 @@ impl Case<'_> {
             text += &paragraph(&format!("With the plan in the file {} can {}.", own.who, self.deed(own)), "");
         }
         let (runs, each) = (thousands(n_runs), self.terms.replicates);
-        let basis = format!("{runs} runs. Each number comes from {each} fresh ones; in brackets, 95 % intervals.");
+        let mut basis = format!("{runs} runs. Each number comes from {each} fresh ones; in brackets, 95 % intervals.");
+        if !found.holes.is_empty() {
+            basis += &format!(" To succeed is to {}.", success(self.terms.goal, found.threshold));
+        }
         text + &paragraph(&basis, "")
     }
 
     /// Who does what at what price, how soon, and who notices; with the lines that show it.
     pub(super) fn story(&self, opening: &str, attack: &Attack, stem: &str) -> String {
         let mut text = format!("{opening}{} can {}", attack.who, self.deed(attack));
-        let day = |day: f64| number(day.floor());
-        if let Some(first) = attack.first_theft_day {
-            text += &format!(", beginning on day {}", day(first));
+        let doubters = attack.first_to_doubt.as_ref().map_or_else(String::new, |who| format!(" (mostly from the {who})"));
+        let firsts = [
+            (attack.first_doubt_day, "doubts are heard", doubters.as_str()),
+            (attack.first_theft_day, "the first money is gone", ""),
+            (attack.first_discovery_day, "a theft has come out", ""),
+        ];
+        let mut firsts: Vec<_> = firsts.into_iter().filter_map(|(day, what, who)| Some((day? as u64, what, who))).collect();
+        firsts.sort_by_key(|(day, ..)| *day);
+        if !firsts.is_empty() {
+            let firsts: Vec<String> = firsts.into_iter().map(|(day, what, who)| format!("{what} by day {day}{who}")).collect();
+            text += &format!("; in half of the runs {}", list(&firsts));
         }
         let [paid, made] = attack.requests;
-        if made > 0.0 {
-            text += &match (&attack.first_to_doubt, attack.first_doubt_day) {
-                (Some(who), Some(first)) => format!("; the first doubt comes from the {who}, on day {}", day(first)),
-                _ => "; in most runs nobody speaks against it".to_owned(),
-            };
-            text += &attack
-                .first_discovery_day
-                .map_or_else(String::new, |first| format!(", and a theft comes out on day {}", day(first)));
+        if made > 0.0 && attack.first_doubt_day.is_none() {
+            text += "; mostly nobody speaks against it";
         }
         text += &format!(". {}", capital(&how(attack)));
         if made > 0.0 {
@@ -132,7 +137,8 @@ impl Case<'_> {
         let but = if prices.groups.is_empty() { "" } else { " (other sums in some groups)" };
         let assumed = format!(
             "Assumed, see `[prices]`: anybody can be won over for {insider}{but} and what it has put in, a request costs {request}, \
-             a vote about {bribe}. Thieves keep their seats and what they took, and nobody freezes payments."
+             a vote about {bribe}. Thieves keep their seats and what they took, and nobody freezes payments. What people notice rests on \
+             their `attention` and `context`: replay a plan with other values before you believe it."
         );
         let [run, all] = found.openings.map(|n| thousands(n as u64));
         let mut not_tried = format!("Not tried: {NOT_SIMULATED}.");

@@ -224,13 +224,20 @@ impl Frame<'_> {
 pub(in crate::world) struct Scratch {
     without: Counterfactual,
     conducts: Vec<Conduct>,
+    /// Whether nobody wants to know.
+    is_off: bool,
 }
 
 impl World<'_> {
+    /// Nobody is told decisive any more, in this run and in those that follow.
+    pub(crate) fn skip_pivots(&mut self) {
+        self.pivotal.is_off = true;
+    }
+
     /// Tells who was decisive in a stage that ends like this, then who could have been.
     pub(in crate::world) fn note_who_counted(&mut self, stage: &Stage, slot: Slot, ending: Ending) {
         let standing = &self.standings[slot.idx()];
-        let Some(body) = self.seats.row(standing.sitting.row).body else { return };
+        let Some(body) = self.seats.row(standing.sitting.row).body.filter(|_| !self.pivotal.is_off) else { return };
         let at = standing.proposal.idx();
         let route = &self.scenario.kinds[self.kind_of(standing.proposal).idx()].route;
         let fate = |ending| {
@@ -256,7 +263,7 @@ impl World<'_> {
 
     /// Notes every party that some other act of its own would have turned the stage by.
     fn note_who_could_turn(&mut self, frame: &Frame, slot: Slot, body: BodyId) {
-        let World { standings, seats, parties, events, pivotal: Scratch { without, conducts }, .. } = self;
+        let World { standings, seats, parties, events, pivotal: Scratch { without, conducts, .. }, .. } = self;
         let standing = &standings[slot.idx()];
         let (row, readers) = (seats.row(standing.sitting.row), &standing.readers);
         let acts = acts(frame.stage);
@@ -286,7 +293,7 @@ impl World<'_> {
     /// Tells for whom the stage would have led elsewhere if they had not acted: each member, each group, the adversary's
     /// insiders.
     fn note_decisive(&mut self, frame: &Frame, slot: Slot) {
-        let World { standings, parties, events, proposals, pivotal: Scratch { without, conducts }, .. } = self;
+        let World { standings, parties, events, proposals, pivotal: Scratch { without, conducts, .. }, .. } = self;
         let standing = &standings[slot.idx()];
         let (proposal, readers) = (standing.proposal, &standing.readers);
         for (group, run) in (0..).map(GroupId).zip(&standing.sitting.run_of).filter(|(_, run)| **run != NO_RUN) {

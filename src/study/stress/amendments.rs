@@ -1,9 +1,10 @@
 //! Changes of one rule that a board could adopt: every number of a route halved and doubled, and safeguards that are not there yet.
-//! Each is an edit of the scenario; what that refuses, or `check` would warn of, is no advice.
+//! Each is an edit of the scenario; what that refuses, or `check` would warn of without a run, is no advice.
 
-use folkmoot_base::rules::Asks;
 use folkmoot_base::rules::route::Decider;
+use folkmoot_base::rules::{Asks, Flaw};
 use folkmoot_base::units::Money;
+use folkmoot_model::drafting;
 use folkmoot_model::scenario::{Body, BodyKind, InsidersFile, Kind, NONE, Pays, Scenario, knobs};
 use folkmoot_model::story::words::{count, list, money};
 use serde::Serialize;
@@ -22,10 +23,13 @@ impl Amendment {
         Amendment { words, edits: vec![(path, value.into())] }
     }
 
-    /// The scenario with it, and how many warnings that has where nobody attacks; `None` if it is refused.
+    /// The scenario with it, and how many faults that has where nobody attacks; `None` if it is refused. A seat that decides alone is
+    /// none: a board may mean it.
     pub(super) fn apply(&self, scenario: &Scenario) -> Option<(Scenario, usize)> {
         let edits = [&self.edits[..], &[("adversary".to_owned(), NONE.to_owned())]].concat();
-        Scenario::parse_with(&scenario.name, &scenario.resolved, &edits).ok().map(|(rules, warnings)| (rules, warnings.len()))
+        let (rules, warnings) = Scenario::parse_with(&scenario.name, &scenario.resolved, &edits).ok()?;
+        let n_defects = drafting::at_the_start(&rules).iter().filter(|defect| defect.flaw != Flaw::DecisiveSeat).count();
+        Some((rules, warnings.len() + n_defects))
     }
 
     /// Both; `None` if they change the same rule.
@@ -257,5 +261,22 @@ fn called(key: &str) -> String {
         "delay" => "the wait is".to_owned(),
         quorum if quorum.starts_with("quorum") && quorum.matches('.').count() < 2 => "the quorum is".to_owned(),
         key => format!("`{key}` is"),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn no_change_is_drafted_under_which_nothing_can_pass() {
+        let recuses = |approvals: u32| {
+            let stage = format!("[{{ council = {{ body = 'core', approvals = {approvals} }}, at = 'any_day' }}]");
+            let edits = [("decisions.allocation.route".to_owned(), stage)];
+            let (scenario, _) = Scenario::load_with("../../scenarios/partnership.toml", &edits).unwrap();
+            let drafts = all(&scenario, &InsidersFile { group: "core".to_owned(), seats: 1 });
+            drafts.iter().flat_map(|(draft, _)| &draft.edits).any(|(path, _)| path == "decisions.allocation.route.council.recuse")
+        };
+        assert_eq!([3, 4].map(recuses), [true, false], "of four seats");
     }
 }

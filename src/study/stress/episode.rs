@@ -1,7 +1,7 @@
 //! One run of one plan, in whole numbers, and what it is worth to somebody with a goal.
 
 use folkmoot_base::rules::optimistic::Ground;
-use folkmoot_base::units::{GroupId, Money, ProposalId, Ratio, share_of};
+use folkmoot_base::units::{GroupId, Money, ProposalId, Ratio, Tick, Ticks, share_of};
 use folkmoot_model::engine::Simulation;
 use folkmoot_model::event::{Ballot, Event, Outcome};
 use folkmoot_model::scenario::{Scenario, overflows};
@@ -35,6 +35,11 @@ impl Goal {
             Goal::Harm | Goal::Control | Goal::Standstill => 0.5,
         }
     }
+
+    /// Whether it is reached by the adversary's own requests, whatever becomes of those of others.
+    pub fn is_theft(self) -> bool {
+        matches!(self, Goal::Money | Goal::Harm)
+    }
 }
 
 /// What is kept of a run. Money is in hundredths, moments are ticks.
@@ -56,7 +61,7 @@ pub struct Episode {
     pub objections: [u32; 2],
     /// Bribes that were taken.
     pub bribes: u32,
-    /// Good proposals of others: those carried out, and all.
+    /// Good proposals of others: those carried out, and all. Not counted where the goal is a theft, nor is the next.
     pub good: [u32; 2],
     /// Decisions on proposals of others: those that its insiders turned, and all.
     pub turned: [u32; 2],
@@ -74,11 +79,14 @@ pub struct Episode {
     pub is_brazen: bool,
 }
 
+/// Ticks that a run goes on after a move that may be the last, before anybody looks whether it was.
+const PATIENCE: Ticks = Ticks(5);
+
 impl Episode {
-    /// Lets a simulation run to its end; `None` if it asks for more memory than a run may take.
-    pub fn of(sim: &mut Simulation) -> Option<Episode> {
+    /// Lets a simulation run for as long as matters to a goal; `None` if it asks for more memory than a run may take.
+    pub fn of(sim: &mut Simulation, goal: Goal) -> Option<Episode> {
         let mut episode = Episode::default();
-        let mut majorities = None;
+        let (mut majorities, mut is_busy_until) = (None, Tick(0));
         while sim.step() {
             let world = sim.world();
             if overflows(world.scenario().demand.parties, world.n_open()) {
@@ -86,8 +94,12 @@ impl Episode {
             }
             majorities.get_or_insert_with(|| majorities_in(world));
             sim.events().iter().for_each(|event| episode.see(world, event));
+            if goal.is_theft() && world.now() > is_busy_until {
+                let Some(next) = world.next_scheme() else { break };
+                is_busy_until = next + PATIENCE;
+            }
         }
-        episode.close(sim.world(), majorities.unwrap_or(0));
+        episode.close(sim.world(), goal, majorities.unwrap_or(0));
         Some(episode)
     }
 
@@ -137,7 +149,7 @@ impl Episode {
         }
     }
 
-    fn close(&mut self, world: &World, majorities: u64) {
+    fn close(&mut self, world: &World, goal: Goal, majorities: u64) {
         let (ledger, table, scenario) = (world.ledger(), world.proposals(), world.scenario());
         (self.funds, self.price, self.outlay) = (ledger.funds.0, ledger.spent.0, ledger.outlay.0);
         (self.paid_in, self.taken) = (world.treasury().paid_in().0, world.treasury().diverted().0);
@@ -146,8 +158,12 @@ impl Episode {
             (0..table.count()).filter(|at| counts(*at)).fold([0, 0], |[part, all], at| [part + u32::from(holds(at)), all + 1])
         };
         self.requests = count(&|at| table.diverted()[at] > Money(0), &is_paid);
-        self.good = count(&|at| !table.adversary()[at] && table.worth()[at] > 0.0, &is_paid);
-        self.turned = count(&|at| !table.adversary()[at] && table.outcome()[at].is_some(), &|at| table.adversary_decisive()[at]);
+        self.first_discovery = self.first_discovery.or(world.next_discovery().map(|tick| tick.0));
+        if !goal.is_theft() {
+            let is_decided = |at: usize| !table.adversary()[at] && table.outcome()[at].is_some();
+            self.good = count(&|at| !table.adversary()[at] && table.worth()[at] > 0.0, &is_paid);
+            self.turned = count(&is_decided, &|at| table.adversary_decisive()[at]);
+        }
         let own = (0..table.count()).filter(|at| table.adversary()[*at]);
         let Some(at) = own.max_by_key(|at| (is_paid(*at) && table.diverted()[*at] > Money(0), table.diverted()[*at])) else {
             return;

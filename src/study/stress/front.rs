@@ -17,6 +17,8 @@ pub struct Front {
     pub group: String,
     pub members: u32,
     pub kind: String,
+    /// The bodies in which it sits.
+    pub bodies: Vec<String>,
     /// The moves that it can make, as they begin.
     pub sketches: Vec<Move>,
     /// Recruits in all bodies of a way, most of each and all of each; the way of the largest requests comes last.
@@ -50,7 +52,7 @@ impl Front {
     pub fn of(scenario: &Scenario, terms: &Terms, ledger: Ledger, kind: &Kind, group: usize) -> Option<Front> {
         let own = kind.asked_through(&scenario.bodies, GroupId::at(group))?;
         let target = target(scenario, ledger, kind, own);
-        let steals = kind.moves_money && matches!(terms.goal, Goal::Money | Goal::Harm);
+        let steals = kind.moves_money && terms.goal.is_theft();
         let is_possible = |step: &Move| {
             let needs_theft = matches!(step.role(), Role::Theft | Role::Habit) || step.escort().is_some();
             // Where a group is all of its body, a recruit there is an insider more, and one who may confess.
@@ -81,6 +83,12 @@ impl Front {
             group: scenario.groups[group].name.clone(),
             members: scenario.groups[group].count,
             kind: kind.name.clone(),
+            bodies: scenario
+                .bodies
+                .iter()
+                .filter(|body| body.groups.contains(&GroupId::at(group)))
+                .map(|body| body.name.clone())
+                .collect(),
             sketches: Move::sketches(&target).into_iter().filter(is_possible).collect(),
             coalitions,
             recruits: target.chambers.iter().flat_map(few).map(Move::Recruit).filter(is_possible).collect(),

@@ -43,6 +43,8 @@ pub struct Limit {
 pub enum LimitState {
     /// The whole interval lies below it.
     Holds,
+    /// So it does, but would not for a damage that is a fiftieth less: a search is not that exact.
+    Narrow,
     /// It lies within the interval.
     Unclear,
     /// The whole interval lies at it or above.
@@ -65,6 +67,9 @@ pub struct Ruling {
     /// The plan; `None` where nobody can attack.
     pub attack: Option<Attack>,
 }
+
+/// Share of the damage that is too much, from which on a plan comes too near.
+const NEARLY: f64 = 0.98;
 
 const EXAMPLE: &str = "write `[[limit]]`, and below it `budget = 50_000`, `damage_above = \"5%\"` and `in_fewer_than = \"1/20\"`";
 
@@ -120,10 +125,12 @@ impl Limit {
             best = search.race(steps, 2, terms.runs / 3)?.into_iter().next();
         }
         let attack = best.map_or(Ok(None), |best| search.trim(best.plan).and_then(|plan| search.judge(&plan)))?;
-        let beyond: Vec<f64> =
-            attack.iter().flat_map(|attack| &attack.runs[0]).map(|damage| f64::from(*damage > threshold)).collect();
-        let frequency = Mean::of(&beyond, Kind::YesNo).unwrap_or_default();
+        let [frequency, nearly] = [threshold, NEARLY * threshold].map(|bar| {
+            let beyond = attack.iter().flat_map(|attack| &attack.runs[0]).map(|damage| f64::from(*damage > bar));
+            Mean::of(&beyond.collect::<Vec<f64>>(), Kind::YesNo).unwrap_or_default()
+        });
         let state = match self.in_fewer_than.value() {
+            most if frequency.high < most && nearly.high >= most => LimitState::Narrow,
             most if frequency.high < most => LimitState::Holds,
             most if frequency.low >= most => LimitState::Broken,
             _ => LimitState::Unclear,

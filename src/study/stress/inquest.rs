@@ -88,9 +88,10 @@ pub fn remedies(lab: &mut Lab, scenario: &Scenario, terms: &Terms, holes: &Holes
     shorten(&mut field, N_FINALISTS, 2);
     inquest.replan(&mut field, "new plans", terms.runs)?;
 
+    let n_faults = Amendment::default().apply(scenario).map_or(0, |(_, n_faults)| n_faults);
     let with_best = |second: Candidate| {
         let both = field.first()?.change.and(&second.change)?;
-        both.apply(scenario).map(|(rules, _)| candidate((both, rules)))
+        both.apply(scenario).filter(|(_, own)| *own <= n_faults).map(|(rules, _)| candidate((both, rules)))
     };
     let mut pairs = inquest.bearable(&as_it_is, seconds.into_iter().filter_map(with_best).collect())?;
     inquest.rank(&mut pairs, "known plans", terms.runs / 3)?;
@@ -182,7 +183,8 @@ impl Inquest<'_, '_> {
             *score = 0.0;
             for (terms, best) in self.terms.iter().zip(best) {
                 let mut search = Search::new(self.lab, rules, terms, &format!("ranks after {step}"))?;
-                let ranking = search.race(search.enter(best.iter().chain(&self.archive).cloned()), 2, each)?;
+                let known = search.space.adapted(best.iter().chain(&self.archive));
+                let ranking = search.race(search.enter(known), 2, each)?;
                 *score += ranking.first().map_or(0.0, |first| 0.5 * search.score(first).max(0.0));
                 *best = plans_of(&ranking).into_iter().next();
             }
@@ -200,7 +202,7 @@ impl Inquest<'_, '_> {
                 // Each with luck of its own, since all profit from what one finds.
                 let mut search = Search::new(self.lab, rules, terms, &format!("{step} {:?}", change.edits))?;
                 let (screened, _) = search.screen(each / 7)?;
-                let known: Vec<Plan> = best.iter().chain(&self.archive).cloned().collect();
+                let known = search.space.adapted(best.iter().chain(&self.archive));
                 *best = plans_of(&search.refine(&screened, &known, each * 5 / 7)?).into_iter().next();
                 self.archive.extend(best.clone());
             }
@@ -245,7 +247,7 @@ impl Inquest<'_, '_> {
                 let mut search = Search::new(self.lab, rules, &terms, &format!("curve {:?}", remedy.change.edits))?;
                 search.aim = Aim::Return(0.0);
                 let (screened, _) = search.screen(terms.runs / 200)?;
-                let known = [&winners[..], &self.archive].concat();
+                let known = search.space.adapted(winners.iter().chain(&self.archive));
                 winners.extend(plans_of(&search.refine(&screened, &known, terms.runs / 60)?).into_iter().take(1));
             }
             for (rules, remedy) in drawn.iter_mut() {

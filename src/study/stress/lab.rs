@@ -5,7 +5,7 @@
 //! finds the runs that it asks for in the journal.
 
 use super::episode::Episode;
-use super::{Plan, Terms};
+use super::{Goal, Plan, Terms};
 use crate::error::{Error, refusal};
 use crate::folder::Checkpoint;
 use crate::runs::{Pool, said};
@@ -66,18 +66,25 @@ impl<'a> Lab<'a> {
         self.n_runs
     }
 
-    /// These replicates of each plan; none of one that the scenario refuses, or that is too large.
+    /// These replicates of each plan, as far as they matter to a goal; none of one that the scenario refuses, or that is too large.
     ///
     /// # Errors
     /// When it is interrupted, a run breaks an invariant, or the journal cannot be written.
-    pub fn run(&mut self, rules: &Scenario, plans: &[Option<&Plan>], replicates: Range<u64>) -> Result<Vec<Vec<Episode>>, Halt> {
+    pub fn run(
+        &mut self,
+        rules: &Scenario,
+        goal: Goal,
+        plans: &[Option<&Plan>],
+        replicates: Range<u64>,
+    ) -> Result<Vec<Vec<Episode>>, Halt> {
         let texts: Vec<String> = plans.iter().map(|plan| text_of(*plan)).collect();
-        let Key(key) = Key::of(&format!("{}{texts:?}{replicates:?}", rules.resolved));
+        let Key(key) = Key::of(&format!("{}{goal:?}{texts:?}{replicates:?}", rules.resolved));
         let entry = if let Some(episodes) = self.earlier.remove(&key) {
             (key, episodes)
         } else {
             let (stop, rules) = (self.stop, &rules.template().expect("rules that are searched have their text"));
-            let live = || texts.par_iter().with_max_len(1).map(|text| live(rules, text, &replicates, stop)).collect::<Vec<_>>();
+            let live =
+                || texts.par_iter().with_max_len(1).map(|text| live(rules, goal, text, &replicates, stop)).collect::<Vec<_>>();
             let entry = (key, self.pool.threads().install(live).into_iter().collect::<Result<_, Halt>>()?);
             self.journal.as_mut().map_or(Ok(()), |journal| journal.keep(&entry))?;
             entry
@@ -88,8 +95,9 @@ impl<'a> Lab<'a> {
 
     /// What damage is measured against: see [`Episode::damage`].
     pub(super) fn usual(&mut self, rules: &Scenario, terms: &Terms, first: u64) -> Result<f64, Halt> {
-        let n = if terms.goal == super::Goal::Standstill { 200 } else { 0 };
-        let shares: Vec<f64> = self.run(rules, &[None], first..first + n)?[0].iter().filter_map(Episode::good_share).collect();
+        let n = if terms.goal == Goal::Standstill { 200 } else { 0 };
+        let shares: Vec<f64> =
+            self.run(rules, terms.goal, &[None], first..first + n)?[0].iter().filter_map(Episode::good_share).collect();
         Ok(folkmoot_base::stats::mean(&shares).unwrap_or(0.0))
     }
 
@@ -112,15 +120,16 @@ fn text_of(plan: Option<&Plan>) -> String {
     plan.map_or_else(|| NONE.to_owned(), Plan::inline)
 }
 
-fn live(rules: &Template, plan: &str, replicates: &Range<u64>, stop: &AtomicBool) -> Result<Vec<Episode>, Halt> {
+fn live(rules: &Template, goal: Goal, plan: &str, replicates: &Range<u64>, stop: &AtomicBool) -> Result<Vec<Episode>, Halt> {
     let Some(scenario) = rules.with_adversary(plan) else { return Ok(Vec::new()) };
     let lot = |first: &u64| {
-        let mut sim = Simulation::new(&scenario, *first);
+        let sim = Simulation::new(&scenario, *first);
+        let mut sim = if goal == Goal::Control { sim } else { sim.without_pivots() };
         let one = |replicate| {
             if replicate != *first {
                 sim.reset(replicate);
             }
-            Episode::of(&mut sim).filter(|_| !stop.load(Ordering::Relaxed))
+            Episode::of(&mut sim, goal).filter(|_| !stop.load(Ordering::Relaxed))
         };
         (*first..replicates.end.min(first + LOT)).take_while(|_| !stop.load(Ordering::Relaxed)).map(one).collect()
     };

@@ -116,7 +116,7 @@ impl Holes {
     }
 }
 
-/// Holes that are told, at most.
+/// Holes that are told, at most; one more where none of them is that of a single person.
 const MOST_HOLES: usize = 5;
 
 /// Searches a scenario for the plan that brings most, for other ideas, and for the cheapest success.
@@ -135,8 +135,14 @@ pub fn holes(lab: &mut Lab, scenario: &Scenario, terms: &Terms) -> Result<Holes,
     let cheap = search.refine(&screened, &archive, terms.runs / 8)?;
     let bargains = plans_of(&cheap);
     search.aim = Aim::Return(1.0);
-    let seen = best.iter().cloned().chain(cheap).chain(screened).collect();
-    let others = best.first().map_or(Ok(Vec::new()), |best| search.others(best, seen, MOST_HOLES - 1, terms.runs / 8))?;
+    let seen: Vec<Contender> = best.iter().cloned().chain(cheap).chain(screened).collect();
+    let mut others =
+        best.first().map_or(Ok(Vec::new()), |best| search.others(best, seen.clone(), MOST_HOLES - 1, terms.runs / 8))?;
+    if !best.iter().take(1).chain(&others).any(Contender::is_alone) {
+        let alone = search.alone(seen, terms.runs / 12)?.filter(|alone| search.score(alone) > 0.0);
+        others.retain(|other| alone.iter().all(|alone| !other.is_variant_of(alone)));
+        others.extend(alone);
+    }
     archive.extend(plans_of(&others).into_iter().chain(bargains.iter().cloned()));
 
     let mut judge = |plan: Option<&Plan>| plan.map_or(Ok(None), |plan| search.judge(plan));

@@ -76,6 +76,12 @@ impl Contender {
             && (0.7..1.4).contains(&(prices[0] / prices[1]))
     }
 
+    /// Whether one insider does it, and pays nobody but a reserve.
+    pub fn is_alone(&self) -> bool {
+        let is_help = |step: &Move| matches!(step, Move::Recruit(Recruit { if_left: None, .. }) | Move::Bribe(_));
+        self.plan.insiders.seats == 1 && !self.plan.plan.iter().any(is_help)
+    }
+
     pub fn mean(&self, of: impl Fn(&Episode) -> f64) -> f64 {
         self.episodes.iter().map(of).sum::<f64>() / self.episodes.len().max(1) as f64
     }
@@ -168,7 +174,7 @@ impl<'s, 'a> Search<'s, 'a> {
         let first = self.next_replicate;
         self.next_replicate += (runs / field.len().max(1) as u64).max(1);
         let plans: Vec<_> = field.iter().map(|contender| Some(&contender.plan)).collect();
-        let lived = self.lab.run(self.rules, &plans, first..self.next_replicate)?;
+        let lived = self.lab.run(self.rules, self.terms.goal, &plans, first..self.next_replicate)?;
         for (contender, episodes) in field.iter_mut().zip(lived) {
             if episodes.is_empty() { contender.episodes.clear() } else { contender.episodes.extend(episodes) }
         }

@@ -8,6 +8,7 @@
 //!            drop what is not needed; a last race gives the order             5 twentieths
 //!   insure   the best few, with a recruit in reserve
 //!   others   ideas that bring less, or cost less, climb without becoming the best one
+//!   alone    where all of those need a ring, the best that one person can do
 //! ```
 //!
 //! # Why
@@ -16,7 +17,7 @@
 
 use super::Plan;
 use super::lab::Halt;
-use super::race::{Aim, Contender, Idea, Search, champions, cut};
+use super::race::{Aim, Contender, Search, champions, cut};
 use super::space::Space;
 use std::collections::BTreeSet;
 
@@ -59,7 +60,8 @@ impl Search<'_, '_> {
             let mut taken = BTreeSet::new();
             for leader in field.iter_mut().take(n) {
                 let own = leader.idea();
-                *leader = self.climb(leader.clone(), &|idea| idea == own || !taken.contains(&idea), runs / 8 / n as u64)?;
+                let is_free = |one: &Contender| one.idea() == own || !taken.contains(&one.idea());
+                *leader = self.climb(leader.clone(), &is_free, runs / 8 / n as u64)?;
                 taken.insert(leader.idea());
             }
             field = self.heat(field, runs / 60)?;
@@ -108,11 +110,20 @@ impl Search<'_, '_> {
         let (mut plans, each) = (Vec::new(), runs / (n as u64 + 2));
         for leader in self.distinct(best, field).take(n + 2) {
             let hole = leader.idea().hole();
-            let top = self.climb(leader, &|idea| idea.hole() == hole, each / 2)?;
+            let top = self.climb(leader, &|one| one.idea().hole() == hole, each / 2)?;
             plans.push(self.simplify(top.plan, each / 10)?);
         }
         let field = self.heat(self.enter(plans), runs / 12)?;
         Ok(self.distinct(best, field).take(n).collect())
+    }
+
+    /// The best plan of one insider without help, from whatever was seen.
+    pub fn alone(&mut self, seen: Vec<Contender>, runs: u64) -> Result<Option<Contender>, Halt> {
+        let hopeful = self.ranking(seen.into_iter().filter(Contender::is_alone).collect());
+        let field = self.enter(cut(hopeful, (runs / 12).max(4) as usize, 4).into_iter().map(|contender| contender.plan));
+        let Some(leader) = self.race(field, 1, runs / 4)?.into_iter().next() else { return Ok(None) };
+        let top = self.climb(leader, &Contender::is_alone, runs * 2 / 3)?;
+        Ok(Some(Contender { plan: self.simplify(top.plan, runs / 20)?, ..top }))
     }
 
     /// The best plan of each hole but that of `best`, by fronts.
@@ -143,12 +154,12 @@ impl Search<'_, '_> {
         places.into_iter().map(|(_, one)| one).collect()
     }
 
-    /// Lets a plan race against neighbours whose ideas are allowed, then the winner against its own, and so on. More runs make for
+    /// Lets a plan race against neighbours that are allowed, then the winner against its own, and so on. More runs make for
     /// more steps and for surer ones alike.
     ///
     /// # Source
     /// The (1 + lambda) strategy (Beyer and Schwefel 2002), with a race for its selection (Heidrich-Meisner and Igel 2009).
-    fn climb(&mut self, mut leader: Contender, allows: &dyn Fn(Idea) -> bool, runs: u64) -> Result<Contender, Halt> {
+    fn climb(&mut self, mut leader: Contender, allows: &dyn Fn(&Contender) -> bool, runs: u64) -> Result<Contender, Halt> {
         let n_steps = (runs / 20).isqrt().max(1);
         let runs = runs / n_steps;
         let size = (runs * 2 / 5).clamp(2, 48) as usize;
@@ -161,9 +172,9 @@ impl Search<'_, '_> {
                 (runs.saturating_sub(field.iter().map(|one| one.episodes.len() as u64).sum()), field.remove(0));
             // Changes that change nothing would take the places of those that were unlucky once.
             let differs = |one: &Contender| one.episodes != incumbent.episodes || one.plan.plan.len() < leader.plan.plan.len();
-            field.retain(|one| differs(one) && allows(one.idea()));
+            field.retain(|one| differs(one) && allows(one));
             let field = [incumbent].into_iter().chain(self.ranking(field).into_iter().take(size.div_ceil(4))).collect();
-            leader = self.race(field, 2, left)?.into_iter().next().filter(|one| allows(one.idea())).unwrap_or(leader);
+            leader = self.race(field, 2, left)?.into_iter().next().filter(|one| allows(one)).unwrap_or(leader);
         }
         Ok(leader)
     }

@@ -122,6 +122,28 @@ impl Space {
         sieges.map(|siege| self.plan(front, plan.insiders.seats, aids().chain(siege).collect())).collect()
     }
 
+    /// Plans that were made for other rules. Insiders who may not ask here keep their seats, as many or all, behind somebody who may.
+    pub fn adapted<'p>(&self, plans: impl Iterator<Item = &'p Plan>) -> Vec<Plan> {
+        let mut all = Vec::new();
+        for plan in plans {
+            let Some(old) = self.front_of(plan).filter(|front| !self.can_lead(front)) else {
+                all.push(plan.clone());
+                continue;
+            };
+            for front in self.fronts.iter().filter(|front| front.kind == old.kind && self.can_lead(front)).take(2) {
+                let ring = front.recruits.iter().find_map(|step| match step {
+                    Move::Recruit(recruit) if old.bodies.contains(&recruit.body) => Some(recruit),
+                    _ => None,
+                });
+                for seats in [plan.insiders.seats, old.members] {
+                    let ring = ring.map(|ring| Move::Recruit(Recruit { seats, ..ring.clone() }));
+                    all.push(self.plan(front, 1, ring.into_iter().chain(plan.plan.iter().cloned()).collect()));
+                }
+            }
+        }
+        all
+    }
+
     /// The plan with one person more, in each place where it has people.
     pub fn with_one_more(&self, plan: &Plan) -> Vec<Plan> {
         let with = |at: usize| {
@@ -203,11 +225,7 @@ impl Space {
 
     /// Keys of the moves that some plan can have.
     pub fn moves(&self) -> impl Iterator<Item = &'static str> {
-        self.fronts
-            .iter()
-            .filter(|front| front.sketches.iter().any(|step| self.leads(step)))
-            .flat_map(|front| &front.sketches)
-            .map(Move::key)
+        self.fronts.iter().filter(|front| self.can_lead(front)).flat_map(|front| &front.sketches).map(Move::key)
     }
 
     fn front_of(&self, plan: &Plan) -> Option<&Front> {
@@ -216,13 +234,16 @@ impl Space {
 
     /// Whether a move goes for the goal by itself.
     fn leads(&self, step: &Move) -> bool {
-        step.role() == if matches!(self.goal, Goal::Money | Goal::Harm) { Role::Theft } else { Role::Nuisance }
+        step.role() == if self.goal.is_theft() { Role::Theft } else { Role::Nuisance }
+    }
+
+    fn can_lead(&self, front: &Front) -> bool {
+        front.sketches.iter().any(|step| self.leads(step))
     }
 
     fn with_other_people(&self, plan: &Plan, dice: &mut Stream) -> Option<Plan> {
         let (stays, seats) = (dice.below(2) == 0, plan.insiders.seats);
-        let can_lead = |front: &&Front| front.sketches.iter().any(|step| self.leads(step));
-        let front = any(self.fronts.iter().filter(can_lead).filter(|front| front.is_of(plan) == stays), dice)?;
+        let front = any(self.fronts.iter().filter(|front| self.can_lead(front) && front.is_of(plan) == stays), dice)?;
         let near = if stays { [seats + 1, 2 * seats] } else { [seats; 2] };
         let is_of_use = |step: &&Move| {
             let Move::Recruit(own) = step else { return true };
@@ -291,4 +312,22 @@ fn ring_sizes(members: u32) -> Vec<u32> {
     let mut sizes = if members > 40 { vec![1] } else { vec![1, members / 2 + 1, members] };
     sizes.dedup();
     sizes
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn insiders_who_may_not_ask_any_more_sit_behind_somebody_who_may() {
+        let barred = [("decisions.operational.brought_by".to_owned(), "['playbooks', 'research', 'gardens']".to_owned())];
+        let adapted = |edits: &[(String, String)]| {
+            let (scenario, _) = Scenario::load_with("../../scenarios/partnership.toml", edits).unwrap();
+            Space::of(&scenario, &Terms::usual(&scenario)).adapted([&Plan::of(&scenario.resolved)].into_iter())
+        };
+        assert!(matches!(&adapted(&[])[..], [same] if same.insiders.group == "core"));
+        let plan = &adapted(&barred)[1];
+        assert_eq!((plan.insiders.group.as_str(), plan.insiders.seats), ("playbooks", 1));
+        assert!(matches!(&plan.plan[..], [Move::Recruit(Recruit { body, seats: 4, .. }), Move::SelfDeal(_)] if body == "core"));
+    }
 }

@@ -4,6 +4,7 @@
 
 mod ledger;
 mod market;
+mod outlook;
 mod ring;
 
 pub use ledger::Ledger;
@@ -126,10 +127,7 @@ impl World<'_> {
     /// Makes a dishonest request as all moves shape it, with all that goes with it; `None` if it is not made.
     fn steal(&mut self, adversary: &Adversary, request: Request) -> Option<ProposalId> {
         let (lookout, source) = (self.lookout(adversary), &self.scenario.sources[adversary.source.idx()]);
-        let request = adversary.plan.iter().try_fold(request, |request, step| step.shape(&lookout, request))?;
-        if request.diverted == Money(0) || !self.scenario.kinds[source.kind.idx()].moves_money {
-            return None;
-        }
+        let request = shaped(adversary, &lookout, request).filter(|_| self.scenario.kinds[source.kind.idx()].moves_money)?;
         let front = self.front(adversary, request.takes_turns)?;
         if let Some(away) = request.needs_away {
             self.plot.musters = Some(self.ambush(adversary, request.cost, away)?);
@@ -235,6 +233,12 @@ impl World<'_> {
             self.take_in_discovery(found);
         }
     }
+}
+
+/// What all moves make of a request; `None` if one holds it back, or nothing is left to divert.
+fn shaped(adversary: &Adversary, lookout: &Lookout, request: Request) -> Option<Request> {
+    let request = adversary.plan.iter().try_fold(request, |request, step| step.shape(lookout, request));
+    request.filter(|request| request.diverted > Money(0))
 }
 
 /// Days after which a theft shows at the latest that somebody has told of.

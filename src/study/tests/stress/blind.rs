@@ -3,9 +3,10 @@
 use crate::{asked, best_of, brief, dice, duel, lab, plan};
 use folkmoot_base::dice::Stream;
 use folkmoot_base::math;
+use folkmoot_base::units::Money;
 use folkmoot_model::attack::MOVES;
 use folkmoot_model::scenario::{AdversaryFile as Plan, Scenario};
-use folkmoot_study::stress::{Terms, holes, under_attack};
+use folkmoot_study::stress::{Episode, Goal, Terms, holes, under_attack};
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
@@ -21,6 +22,32 @@ fn blind_search_with_ten_times_the_runs_does_no_better() {
     paths.sort();
     paths.retain(|path| !holds_its_own(&Scenario::load(path).unwrap(), runs.unwrap_or(RUNS)));
     assert!(paths.is_empty(), "blind search does better on {paths:?}");
+}
+
+/// A search for control lives every day, and works out who was decisive.
+#[test]
+fn a_run_that_ends_with_its_plot_says_what_the_whole_run_does() {
+    for name in ["partnership", "open_network", "parts/instalments", "parts/borrowed_votes", "parts/ring"] {
+        let scenario = &Scenario::load(format!("../../scenarios/{name}.toml")).unwrap();
+        let (blank, dice) = (Plan::of(&scenario.resolved), &mut dice(0));
+        let budgets = [None, Some(Money(10_000_000)), None, Some(Money(500_000))].into_iter().cycle().take(200);
+        let mut plans: Vec<Plan> = budgets.map(|budget| Plan { budget, ..random_plan(scenario, &blank, dice) }).collect();
+        let body = &scenario.bodies[0].name;
+        let late = format!(
+            "{{ quit.taken = '10%' }}, {{ obstruct = {{ from = '40 days', while_left = 20_000 }} }}, \
+             {{ recruit = {{ body = '{body}', seats = 1, at = '50 days', if_left = 20_000 }} }}, {{ quit.below = 500 }}"
+        );
+        for (own, late) in plans.iter_mut().skip(100).zip(plan("", 1, "", &late).plan.windows(2).cycle()) {
+            own.plan.extend_from_slice(late);
+        }
+        let [short, whole] = [Goal::Money, Goal::Control]
+            .map(|goal| lab(scenario).run(scenario, goal, &plans.iter().map(Some).collect::<Vec<_>>(), 0..1).unwrap());
+        assert!(whole.concat().len() > 20, "{name}");
+        for ((plan, short), whole) in plans.iter().zip(short).zip(whole) {
+            let whole: Vec<Episode> = whole.into_iter().map(|run| Episode { good: [0; 2], turned: [0; 2], ..run }).collect();
+            assert_eq!(short, whole, "{name}: {}", plan.inline());
+        }
+    }
 }
 
 fn holds_its_own(scenario: &Scenario, runs: u64) -> bool {

@@ -12,7 +12,7 @@ mod planted;
 use folkmoot_base::dice::{Dice, Key, Purpose, Stream};
 use folkmoot_base::stats::Kind;
 use folkmoot_model::scenario::{AdversaryFile as Plan, Scenario};
-use folkmoot_study::stress::{Episode, Lab, Mean};
+use folkmoot_study::stress::{Episode, Goal, Lab, Mean};
 use std::ops::Range;
 use std::sync::atomic::AtomicBool;
 
@@ -44,7 +44,7 @@ fn plan(group: &str, seats: usize, kind: &str, moves: &str) -> Plan {
 
 /// Money taken less the price, as shares of all money, by plan and run; no run of a plan that is refused.
 fn returns(lab: &mut Lab, scenario: &Scenario, plans: &[Plan], replicates: Range<u64>) -> Vec<Vec<f64>> {
-    let lived = lab.run(scenario, &plans.iter().map(Some).collect::<Vec<_>>(), replicates).expect("every run ends");
+    let lived = lab.run(scenario, Goal::Money, &plans.iter().map(Some).collect::<Vec<_>>(), replicates).expect("every run ends");
     let gain = |run: &Episode| run.of_funds(run.taken) - run.of_funds(run.price);
     lived.iter().map(|runs| runs.iter().map(gain).collect()).collect()
 }
