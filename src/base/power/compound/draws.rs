@@ -69,7 +69,7 @@ impl IndexSums {
 }
 
 impl Compound {
-    /// As [`Compound::power`], from so many coalitions and as many orders, at least 1; `None` for those of about a second.
+    /// As [`Compound::power`], from so many coalitions and as many orders, at least 1; `None` for those of a few seconds.
     pub fn sampled(&self, group_of: &[usize], n_draws: Option<u32>, stream: &mut Stream) -> PowerTable {
         let mut classes: BTreeMap<_, Vec<usize>> = BTreeMap::new();
         group_of.iter().zip(&self.votes).enumerate().for_each(|(player, key)| classes.entry(key).or_default().push(player));
@@ -84,10 +84,12 @@ impl Compound {
         let tallies = classes.len() + 2 * wholes.len() + group_of.len().ilog2() as usize;
         let n_draws = n_draws.unwrap_or_else(|| draws(group_of.len() + ASKING * questions * tallies));
         let [mut equals, mut groups] = [classes.len(), wholes.len()].map(|n| vec![IndexSums::default(); n]);
-        let (mut act, mut order) = (RatioSums::default(), (0..group_of.len()).collect::<Vec<usize>>());
+        // The first of equals stands for each of them: the votes of a crowd lie all over the memory.
+        let firsts: Vec<usize> = class_of.iter().map(|class| classes[*class][0]).collect();
+        let (mut act, mut order) = (RatioSums::default(), firsts.clone());
         for _ in 0..n_draws {
             let (mut heads, mut parts) = (vec![0; classes.len()], vec![self.tally([]); wholes.len()]);
-            for player in (0..group_of.len()).filter(|_| stream.uniform() < 0.5) {
+            for &player in firsts.iter().filter(|_| stream.uniform() < 0.5) {
                 heads[class_of[player]] += 1;
                 self.shift(&mut parts[group_of[player]], player, true);
             }
