@@ -207,6 +207,11 @@ pub fn capital(sentence: &str) -> String {
     letters.next().map_or_else(String::new, |first| first.to_uppercase().chain(letters).collect())
 }
 
+/// Whether a name stands for several: `partners` and `friends of the park` do, `board of directors` does not.
+pub fn is_plural(name: &str) -> bool {
+    name.split(" of ").next().is_some_and(|noun| noun.ends_with('s'))
+}
+
 /// A word as a shell takes it.
 pub fn quoted(word: &str) -> String {
     let plain = |c: char| c.is_ascii_alphanumeric() || "_-./=:,+@%".contains(c);

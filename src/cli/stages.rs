@@ -4,7 +4,7 @@ use super::figures::{aligned, header};
 use super::telling::wrapped;
 use crate::metrics::{StageCounts, StageTotals};
 use crate::rules::route::Decider;
-use crate::rules::{Asks, Next, Stage};
+use crate::rules::{Asks, Mechanism, Next, Stage};
 use crate::scenario::{Body, Scenario, thousands_apart};
 use crate::story::words::length;
 use crate::text::{capital, exact_part};
@@ -19,6 +19,8 @@ const FEWEST: u64 = 10;
 /// What the columns mean whose heads cannot say it.
 const KEY: &str = "Harmful, good passed: of those that ended in this stage, thefts included. Turned: it would have led elsewhere had they \
                    stayed away; \"some member\" need not be the same one twice.";
+
+const UNTOLD: &str = "cannot be told";
 
 /// What comes first among remarks, from the least.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -43,6 +45,9 @@ pub fn in_words(scenario: &Scenario, stages: &[StageTotals]) -> String {
         rows.push(row(scenario, stage, totals));
         notes.extend(sequels(scenario, stage, totals));
     }
+    if rows.iter().any(|row| row.last().is_some_and(|turned| turned == UNTOLD)) {
+        notes.insert(1, format!("Who turned it {UNTOLD} where a stage may end before all have spoken, or compares proposals."));
+    }
     format!("\nWhat did each rule do?\n{}\n{}{}", wrapped(&sentences, "  "), aligned(rows), wrapped(&notes.join(" "), "  "))
 }
 
@@ -52,9 +57,12 @@ pub fn stands_out(scenario: &Scenario, stages: &[StageTotals]) -> Option<String>
     let said = |(stage, totals): (&Stage, &StageTotals)| {
         let (urgency, size, words) = remark(scenario, stage, totals)?;
         let revises = [stage.on_pass, stage.on_block, stage.on_lapse].iter().any(|next| matches!(next, Next::Revise { .. }));
-        let words = match revises && words.contains(" proposals ") {
-            true => words.replace(" proposals ", " drafts ") + " (each revision of a proposal is another draft)",
-            false => words,
+        let words = match words.contains(" proposals ") {
+            true if revises => words.replace(" proposals ", " drafts ") + " (each revision of a proposal is another draft)",
+            true if matches!(&stage.mechanism, Mechanism::Jury(rule) if rule.appeals > 0) => {
+                words.replace(" proposals ", " cases ") + " (each appeal is another case)"
+            }
+            true | false => words,
         };
         Some((urgency, size, format!("in {}, {words}", place(scenario, totals))))
     };
@@ -179,7 +187,7 @@ fn row(scenario: &Scenario, stage: &Stage, totals: &StageTotals) -> Vec<String> 
     let is_mixed = body(scenario, stage).is_some_and(|body| body.groups.len() > 1);
     let group = totals.top_group.as_ref().filter(|_| is_mixed).map(|name| scenario.called(name)).zip(totals.turned_by_top_group);
     let turned = match group.or(totals.turned_by_one.filter(|_| counts.ended() > 0).map(|n| ("some member".to_owned(), n))) {
-        None if counts.ended() > 0 && stage.mechanism.asks() != Asks::Nothing => "cannot be told".to_owned(),
+        None if counts.ended() > 0 && stage.mechanism.asks() != Asks::Nothing => UNTOLD.to_owned(),
         None => "-".to_owned(),
         Some((_, 0)) => "nobody alone".to_owned(),
         Some((who, n)) if counts.ended() < FEWEST => format!("{who}, {n} of {}", counts.ended()),

@@ -42,7 +42,7 @@ pub fn in_words(finished: &RunResults, scenario: &Scenario, again: &str, all: bo
     }
     let plain = finished.findings.iter().filter(|finding| finding.metric.is_plain());
     let attacked = scenario.organisation.adversary.is_some();
-    text += &caveats(&finished.findings, attacked);
+    text += &caveats(&finished.findings, scenario);
     let first = |metric: &Column| metric.is_headline && (attacked || metric.topic != Topic::Theft);
     let told = plain.clone().filter(|finding| all || first(&finding.metric));
     text += &by_question(told.clone().map(|finding| (finding.metric.topic, row(finding, finished))).collect());
@@ -55,9 +55,13 @@ pub fn in_words(finished: &RunResults, scenario: &Scenario, again: &str, all: bo
     text + &format!("Each group and kind of decision has columns of its own in summary.csv.\nAgain: {again}\n")
 }
 
-/// Why an organisation may look safe that only does nothing.
-fn caveats(findings: &[Finding], is_attacked: bool) -> String {
+/// Why an organisation may look safe and quick that only does nothing, or drained when little was taken.
+fn caveats(findings: &[Finding], scenario: &Scenario) -> String {
     const MUCH: f64 = 0.2;
+    let undecided = mean(findings, "open_at_horizon_share").filter(|share| *share >= MUCH).map(|share| {
+        let share = full(Unit::Share, share);
+        format!("{share} of all proposals were never decided. Waits, errors and turnout may look better for that.")
+    });
     let unfunded = mean(findings, "unfunded_share").filter(|share| *share >= MUCH).map(|share| {
         format!(
             "There was no money for {} of what was accepted: it was not carried out, good or harmful.",
@@ -68,7 +72,12 @@ fn caveats(findings: &[Finding], is_attacked: bool) -> String {
         && mean(findings, "drained_share").is_some_and(|share| share <= 0.0);
     let untested =
         "The adversary made no dishonest request in the time that counts: these runs do not show whether one would be stopped.";
-    unfunded.as_deref().into_iter().chain((is_attacked && is_idle).then_some(untested)).map(|line| wrapped(line, "")).collect()
+    let untested = (scenario.organisation.adversary.is_some() && is_idle).then_some(untested);
+    let is_early = scenario.groups.iter().any(|group| group.tranches.is_some_and(|tranches| tranches.count > 1))
+        && mean(findings, "captured_by_drain").is_some_and(|share| share > 0.0);
+    let early = "Capture by drain counts what has been paid in by then, which after the first instalments is little.";
+    let lines = [undecided.as_deref(), unfunded.as_deref(), untested, is_early.then_some(early)];
+    lines.into_iter().flatten().map(|line| wrapped(line, "")).collect()
 }
 
 fn mean(findings: &[Finding], id: &str) -> Option<f64> {

@@ -18,8 +18,8 @@ use folkmoot_base::dice::{Dice, Key, Purpose};
 use folkmoot_base::power::{Acts, Assembly, Compound, Estimate, PowerTable, Seat, Seating};
 use folkmoot_base::rules::election::Election;
 use folkmoot_base::rules::route::{Decider, Judge};
-use folkmoot_base::rules::{Asks, Next, Route, Stage};
-use folkmoot_base::units::{BodyId, KindId, Money, PartyId, SourceId, StageId};
+use folkmoot_base::rules::{Asks, Ending, Facts, Next, Route, Stage};
+use folkmoot_base::units::{BodyId, KindId, Money, PartyId, SourceId, StageId, Ticks};
 use serde::Serialize;
 
 /// Costs that go through the same stages.
@@ -56,6 +56,8 @@ pub struct Procedure {
     pub proposer: Option<PartyId>,
     /// The stages that it may enter when everybody takes a side, in the order of the route; none behind one that is no game.
     pub stages: Vec<StageId>,
+    /// Those of them from which silence leads another way, as it lets them lapse. The game leaves that out.
+    pub bypassed: Vec<StageId>,
     /// What the game assumes or leaves out, as clauses.
     pub notes: Vec<&'static str>,
     /// Who can do what, or why that cannot be said, as a clause.
@@ -196,7 +198,8 @@ impl Motion<'_> {
         notes.sort_unstable();
         notes.dedup();
         let (kind, by_election) = (self.scenario.sources[self.source.idx()].kind, is_elected.then(|| self.control(true).1));
-        Procedure { kind, band: self.band, own, proposer: self.proposer, stages, notes, control, by_election }
+        let bypassed = stages.iter().copied().filter(|stage| self.lapses_onwards(*stage)).collect();
+        Procedure { kind, band: self.band, own, proposer: self.proposer, stages, bypassed, notes, control, by_election }
     }
 
     fn control(&self, electors_play: bool) -> (Vec<StageId>, Result<Control, &'static str>) {
@@ -269,6 +272,15 @@ impl Motion<'_> {
         self.scenario.bodies[self.body(stage)?.idx()].elected
     }
 
+    /// Whether silence does not pass a stage, and what lapses there goes further than what is refused.
+    fn lapses_onwards(&self, id: StageId) -> bool {
+        let (stage, seats) = (&self.route[id.idx()], self.world.seats());
+        let silence =
+            Facts { elapsed: Ticks(u32::MAX), ..Facts::all_spoken(seats.row(seats.row_of(self.source, id)).electorate) };
+        let goes_on = matches!(stage.on_lapse, Next::Escalate(_) | Next::Continue) && stage.on_lapse != stage.on_block;
+        goes_on && stage.ending(&silence) != Some(Ending::Pass)
+    }
+
     fn notes(&self, id: StageId) -> impl Iterator<Item = &'static str> {
         let stage = &self.route[id.idx()];
         let revises = [stage.on_pass, stage.on_block, stage.on_lapse].iter().any(|next| matches!(next, Next::Revise { .. }));
@@ -279,6 +291,7 @@ impl Motion<'_> {
             (stage.mechanism.draws(0).is_some(), "nobody appeals to a larger jury"),
             (self.scenario.panel(stage, 0).is_some(), "indices are means over all panels that may be drawn"),
             (self.election(id).is_some(), "seats as first elected"),
+            (self.lapses_onwards(id), "nobody keeps silent to let a stage lapse"),
             (revises, "a revision changes nobody's mind"),
             (self.scenario.organisation.protest.is_some(), "no protest holds it back"),
         ];

@@ -349,3 +349,16 @@ fn any_scenario_has_shares_that_add_up_and_coalitions_that_need_every_member() {
         }
     }
 }
+
+#[test]
+fn a_way_that_silence_opens_is_named() {
+    let groups = [("a", vec![1; 5]), ("b", vec![1; 3]), ("c", vec![1; 2])];
+    let said = |on_lapse: &str| {
+        let council = format!("council = {{ body = 'a', approvals = 2 }}\nlapses_after = '14 days'\n{on_lapse}");
+        let rest = ["council = { body = 'b', approvals = 3 }", "council = { body = 'c', approvals = 1 }\nonly = 'escalated'"];
+        let (scenario, procedure) = first(&text(&groups, &[&council, rest[0], rest[1]]));
+        sentences(&scenario, &procedure)
+    };
+    assert!(said("on_lapse.escalate = 's2'").contains("what lapses in the s0 stage goes on"));
+    assert!(!said("").contains("lapses"));
+}

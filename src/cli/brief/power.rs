@@ -6,7 +6,7 @@ use super::sets::pledged;
 use crate::export::brief::Power;
 use crate::rules::route::Stage;
 use crate::scenario::Scenario;
-use crate::text::capital;
+use crate::text::{capital, is_plural};
 use std::collections::BTreeSet;
 
 /// Who gives, who votes and who turns decisions, under each rule set.
@@ -121,7 +121,7 @@ fn gap(report: &Report, sets: &[Groups]) -> Option<String> {
     let widest = sets[best].iter().filter_map(|group| Some((group, of(&group.1)?)));
     let (widest, (given, has, _)) = widest.max_by(|(_, one), (_, other)| one.2.total_cmp(&other.2))?;
     let (group, shares) = widest;
-    let (s, sign) = (if group.ends_with('s') { "" } else { "s" }, report.currency());
+    let (s, sign) = (if is_plural(group) { "" } else { "s" }, report.currency());
     let money = if given <= 0.0 { "no money".to_owned() } else { format!("{} of every {sign}100", of_hundred(given)) };
     let has = match shares[3] {
         Some(did) if did <= 0.0 => "; without them, no decision would have gone differently".to_owned(),

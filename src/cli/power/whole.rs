@@ -78,7 +78,7 @@ pub fn of(scenario: &Scenario) -> Vec<WholeWay> {
     };
     let power = |control| with_table(control).map(|(control, table)| named(scenario, control, table));
     let ways = procedures.iter().map(|procedure| {
-        let Procedure { kind, band, own, proposer, stages, notes, control, by_election } = procedure;
+        let Procedure { kind, band, own, proposer, stages, notes, control, by_election, .. } = procedure;
         let kind = &scenario.kinds[kind.idx()];
         WholeWay {
             kind: kind.name.clone(),

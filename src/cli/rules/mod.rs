@@ -30,7 +30,7 @@ pub struct Args {
 }
 
 /// What people ask for, and where a file has it.
-const SYNONYMS: [(&str, &str); 9] = [
+const SYNONYMS: [(&str, &str); 11] = [
     ("stage", "decisions.*.route"),
     ("body", "bodies"),
     ("decision", "decisions"),
@@ -40,6 +40,8 @@ const SYNONYMS: [(&str, &str); 9] = [
     ("law", "cells.*.work.size"),
     ("meeting", "bodies.*.meets"),
     ("election", "bodies.*.elected"),
+    ("dues", "people.*.tranches"),
+    ("proxy", "people.*.trusts"),
 ];
 
 /// A term, and where shipped scenarios use it.

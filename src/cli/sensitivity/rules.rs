@@ -84,7 +84,11 @@ pub fn of_rules(args: &Args) -> Result<ExitCode, Failure> {
 fn in_words(request: &ReformRequest, found: &Reforms, again: &str) -> String {
     let mut text = wrapped(&advice(request, found), "");
     for (letter, reform) in ('A'..).zip(&found.finalists) {
-        let doubt = if reform.helps() { "" } else { " No clear help." };
+        let doubt = match reform.effects[0].and_then(|effect| effect.is_gain) {
+            _ if reform.helps() => "",
+            Some(true) => " Too small a gain to count.",
+            Some(false) | None => " No clear help.",
+        };
         text += "\n";
         text += &wrapped_after(&format!("{letter}  "), &format!("{}.{doubt}", capital(&reform.change.words)), "   ");
         let is_told = |(metric, effect): &(&Column, RuleEffect)| {

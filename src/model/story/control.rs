@@ -6,7 +6,7 @@ use crate::control::{Coalitions, Control, Procedure};
 use crate::scenario::{Scenario, thousands_apart};
 use folkmoot_base::power::Compound;
 use folkmoot_base::rules::weight::Basis;
-use folkmoot_base::text::{self, capital};
+use folkmoot_base::text::{self, capital, is_plural};
 use folkmoot_base::units::PartyId;
 
 /// Most parties of one group that are called by name.
@@ -30,7 +30,12 @@ pub fn sentences(scenario: &Scenario, procedure: &Procedure) -> String {
     };
     let has_panel = procedure.control.as_ref().is_ok_and(|control| control.has_panel);
     let luck = if has_panel { " Fewer may be enough if they are the ones drawn." } else { "" };
-    asks.unwrap_or_default() + &told(scenario, &procedure.control) + luck + market
+    let lapsing: Vec<String> = procedure.bypassed.iter().map(|stage| scenario.called(&route[stage.idx()].name)).collect();
+    let silence = match procedure.control.is_ok() && !lapsing.is_empty() {
+        true => format!(" But what lapses in the {} stage goes on, so that silence may get round this.", joined(&lapsing, "or")),
+        false => String::new(),
+    };
+    asks.unwrap_or_default() + &told(scenario, &procedure.control) + &silence + luck + market
 }
 
 /// The same of one game.
@@ -107,7 +112,7 @@ fn parts(scenario: &Scenario, control: &Control, parties: &[PartyId], singly: bo
             continue;
         }
         let called = text::name(&called);
-        let whom = match (called.ends_with('s'), sitting.len() < members as usize) {
+        let whom = match (is_plural(&called), sitting.len() < members as usize) {
             (true, false) => called.clone(),
             (true, true) => format!("{called} who have a say"),
             (false, false) => format!("in the {called}"),

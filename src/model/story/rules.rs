@@ -5,7 +5,7 @@ use crate::scenario::{Meetings, Scenario, Source, thousands_apart};
 use folkmoot_base::rules::route::{Decider, Next, Stage};
 use folkmoot_base::rules::weight::Basis;
 use folkmoot_base::rules::{Article, Asks};
-use folkmoot_base::text::{capital, part};
+use folkmoot_base::text::{capital, is_plural, part};
 use folkmoot_base::units::{BodyId, Money};
 
 /// A sentence for each stage that a request may pass through, in order, stages that only an escalation opens left out.
@@ -59,7 +59,7 @@ pub fn members(scenario: &Scenario, body: BodyId) -> String {
 pub(super) fn so_many(name: &str, n: u32) -> String {
     match n {
         1 => format!("the {name}"),
-        n if name.ends_with('s') => format!("the {} {name}", heads(n)),
+        n if is_plural(name) => format!("the {} {name}", heads(n)),
         n => format!("the {name} of {}", heads(n)),
     }
 }

@@ -15,7 +15,7 @@ pub use prospects::{LeadTime, Prospect, prospects};
 
 use crate::scenario::{Length, Scenario};
 use crate::story::rules::units;
-use folkmoot_base::text::{Prose, capital};
+use folkmoot_base::text::{Prose, capital, is_plural};
 use folkmoot_base::units::{BodyId, KindId, Money, Ticks, Weight};
 use serde::Serialize;
 
@@ -92,7 +92,7 @@ impl Clerk<'_> {
 
     fn any_of(&self, body: BodyId) -> String {
         let name = self.the(body);
-        format!("any {}of {name}", if name.ends_with('s') { "" } else { "member " })
+        format!("any {}of {name}", if is_plural(&name) { "" } else { "member " })
     }
 
     fn time(&self, length: Ticks) -> String {

@@ -4,7 +4,7 @@ use super::{Chapter, Clerk, units};
 use crate::scenario::{Distribution, Group, Meetings, Member};
 use crate::story::rules::{heads, so_many};
 use crate::story::words::list;
-use folkmoot_base::text::{Prose, counted, exact_part};
+use folkmoot_base::text::{Prose, counted, exact_part, is_plural};
 use folkmoot_base::units::BodyId;
 
 /// Members of a group that the text names one by one; more are left to the register.
@@ -29,7 +29,7 @@ impl Clerk<'_> {
 
     fn group(&self, group: usize) -> String {
         match (self.scenario.people(group), self.scenario.groups[group].count) {
-            (name, n) if n == 1 || name.ends_with('s') || name.ends_with("team") => so_many(&name, n),
+            (name, n) if n == 1 || is_plural(&name) || name.ends_with("team") => so_many(&name, n),
             (name, n) => format!("the {} {name} members", heads(n)),
         }
     }
@@ -42,7 +42,7 @@ impl Clerk<'_> {
         let pledge = |is_listed| amount(group.pledge, is_listed, &|amount| self.major(amount), "amount");
         let tokens = |is_listed| amount(group.tokens, is_listed, &|amount| units(amount, "token"), "tokens");
         let brings = |who: String, pledge: Option<String>, tokens: Option<String>| {
-            let s = if who.starts_with("the ") && who.ends_with('s') { "" } else { "s" };
+            let s = if who.starts_with("the ") && is_plural(&who) { "" } else { "s" };
             let parts = [pledge.map(|pledge| format!("pledge{s} {pledge}")), tokens.map(|tokens| format!("hold{s} {tokens}"))];
             parts.into_iter().flatten().reduce(|one, other| format!("{one} and {other}")).map(|what| format!("{who} {what}"))
         };
@@ -57,7 +57,7 @@ impl Clerk<'_> {
         } else {
             let pledge = pledge(group.members.iter().any(|member| member.pledge.is_some()));
             let tokens = tokens(group.members.iter().any(|member| member.tokens.is_some()));
-            let each = if who.ends_with('s') { "each of" } else { "each member of" };
+            let each = if is_plural(who) { "each of" } else { "each member of" };
             Prose::default().and_any(brings(
                 if group.count == 1 { who.to_owned() } else { format!("{each} {who}") },
                 pledge,
@@ -82,7 +82,7 @@ impl Clerk<'_> {
         let groups: Vec<String> = body.groups.iter().map(|group| self.group(group.idx())).collect();
         let n = body.members(&scenario.groups);
         let is_own_group = matches!(body.groups[..], [only] if scenario.people(only.idx()) == name);
-        let seats = match (is_own_group || n == 0, name.ends_with('s')) {
+        let seats = match (is_own_group || n == 0, is_plural(&name)) {
             _ if body.elected.is_some() => format!("the seats of the {name} are open to {}", list(&groups)),
             (true, true) => format!("{} form a body", so_many(&name, n)),
             (true, false) if n == 1 && !name.ends_with("team") => format!("the {name} is an office of one person"),
@@ -110,7 +110,7 @@ impl Clerk<'_> {
         let quorum = |share| format!("it can decide only if at least {} of {who} are present", exact_part(share));
         let slots = |slots| format!("it takes up at most {}, the oldest first", counted(slots, "item"));
         Prose::of(format!("a meeting is held every {}", self.time(meets.every)))
-            .and_any(meets.quorum.map(quorum))
+            .and(meets.quorum.map_or_else(|| "it has no quorum".to_owned(), quorum))
             .and_any(meets.slots.map(slots))
     }
 }

@@ -6,7 +6,7 @@ use crate::story::rules::{heads, so_many};
 use crate::story::words::{decisions, ground, joined, list, times};
 use folkmoot_base::rules::route::{Decider, Ending, Judge, Next, Stage};
 use folkmoot_base::rules::{Article, Asks};
-use folkmoot_base::text::{Prose, counted};
+use folkmoot_base::text::{Prose, counted, is_plural};
 use folkmoot_base::units::{BodyId, KindId, Money, Weight};
 
 impl Clerk<'_> {
@@ -37,7 +37,11 @@ impl Clerk<'_> {
         let kind = &self.scenario.kinds[id.idx()];
         let rule = &kind.admission;
         let bodies: Vec<String> = rule.brought_by.iter().map(|body| self.the(*body)).collect();
-        let who = if bodies.is_empty() { "any member".to_owned() } else { format!("only members of {}", joined(&bodies, "or")) };
+        let who = if bodies.is_empty() {
+            "any member of a body".to_owned()
+        } else {
+            format!("only members of {}", joined(&bodies, "or"))
+        };
         let sources = || self.scenario.sources.iter().filter(|source| source.kind == id);
         let open = |most| format!("a member may have {} open at a time; further ones wait", counted(most, "request"));
         let pause = |pause| format!("after a request has failed, its proposer's next one waits {}", self.time(pause));
@@ -131,7 +135,7 @@ impl Clerk<'_> {
             (Some(_), _) => format!("the {n}member{s} drawn from the {name}"),
             (None, Some(_)) => format!("the {n}elected member{s} of the {name}"),
             (None, None) if seats == 1 && body.groups.len() == 1 => so_many(&self.scenario.people(body.groups[0].idx()), 1),
-            (None, None) if seats == 1 || name.ends_with('s') || name.contains("member") => so_many(&name, seats),
+            (None, None) if seats == 1 || is_plural(&name) || name.contains("member") => so_many(&name, seats),
             (None, None) => format!("the {n}members of the {name}"),
         };
         (who, seats)

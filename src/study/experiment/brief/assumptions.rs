@@ -5,6 +5,7 @@
 
 use super::asking::{Asker, KNOWN, MANY, MUCH, QUESTIONS, SHARE, Topic};
 use crate::experiment::tornado::{Direction, moved_together};
+use folkmoot_base::text::is_plural;
 use folkmoot_model::scenario::{Body, Parameter, Scenario};
 use std::collections::BTreeSet;
 
@@ -145,7 +146,7 @@ fn how_well_they_understand(scenarios: &[Scenario], numbers: &[Vec<Parameter>], 
         let paths = [format!("people.{name}.context*"), format!("cells.{name}.people.context*")];
         let is_theirs = |said: &&Parameter| paths.iter().any(|pattern| fits(pattern, &said.path));
         let own: Vec<Vec<&Parameter>> = numbers.iter().map(|of| of.iter().filter(is_theirs).collect()).collect();
-        let [does, s] = if people.ends_with('s') { ["do", ""] } else { ["does", "s"] };
+        let [does, s] = if is_plural(&people) { ["do", ""] } else { ["does", "s"] };
         let words = [
             format!("How much of a request {does} the {people} understand?"),
             format!("the {people}{part} understand{s} {{}} of a request"),
