@@ -113,7 +113,7 @@ impl Pilot {
                 dry = dry.or(is_dry.then(|| world.now()));
                 // Whoever finishes an item looks through all that lies on the desk.
                 let (n_open, n_events) = (world.n_open() as u64, sim.events().len() as u64);
-                let work = OF_TICK + (OF_EVENT + n_open / 8) * n_events + (parties + OF_EVENT) * (1 + n_open);
+                let work = OF_TICK + (OF_EVENT + n_open / 3) * n_events + (parties + OF_EVENT) * (1 + n_open);
                 self.work = self.work.saturating_sub(work);
                 if self.work <= reserve || overflows(parties, world.n_open()) {
                     return seen;

@@ -12,6 +12,9 @@ use std::collections::BTreeMap;
 /// Asking the rules takes about as long as drawing so many players.
 const ASKING: usize = 10;
 
+/// A player is tossed for, shuffled, and counted in its order.
+const PASSES: usize = 3;
+
 /// Sums for the ratio of two means, part over whole.
 #[derive(Clone, Copy, Default)]
 struct RatioSums {
@@ -82,7 +85,7 @@ impl Compound {
         }
         let questions: usize = self.hurdles.iter().map(|(hurdle, _)| hurdle.n_questions()).sum();
         let tallies = classes.len() + 2 * wholes.len() + group_of.len().ilog2() as usize;
-        let n_draws = n_draws.unwrap_or_else(|| draws(group_of.len() + ASKING * questions * tallies));
+        let n_draws = n_draws.unwrap_or_else(|| draws(PASSES * group_of.len() + ASKING * questions * tallies));
         let [mut equals, mut groups] = [classes.len(), wholes.len()].map(|n| vec![IndexSums::default(); n]);
         // The first of equals stands for each of them: the votes of a crowd lie all over the memory.
         let firsts: Vec<usize> = class_of.iter().map(|class| classes[*class][0]).collect();
