@@ -10,7 +10,7 @@ use folkmoot_study::stress::{Episode, Goal, Terms, holes, under_attack};
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
-/// Runs of the search, as in the full gate. With half of them it keeps a fourth insider in `attacker_alone`, and loses by that one's price.
+/// Runs of the search, as in the full gate.
 const RUNS: u64 = 800;
 
 #[test]
