@@ -76,13 +76,11 @@ impl<'a> Case<'a> {
 }
 
 fn tracks(remedies: &Remedies, points: impl Fn(&Remedy) -> Vec<[[f64; 3]; 2]>) -> Vec<Track> {
-    lettered(remedies)
-        .map(|(mark, remedy)| Track {
-            mark,
-            name: format!("{} (usual wait: {})", name(remedy), days(remedy.burden.delay_median_censored_days)),
-            points: points(remedy),
-        })
-        .collect()
+    let track = |(mark, remedy): (String, &Remedy)| {
+        let wait = format!("(usual wait: {})", days(remedy.burden.delay_median_censored_days)).replace(' ', "\u{a0}");
+        Track { mark, name: format!("{} {wait}", name(remedy)), points: points(remedy) }
+    };
+    lettered(remedies).map(track).collect()
 }
 
 fn in_percent(Mean { mean, low, high }: Mean) -> [f64; 3] {

@@ -67,7 +67,7 @@ with_defaults! {
     /// `materiality` of 1 and all else 0 nobody looks more closely, suspects, tells, errs together or reacts.
     #[derive(Copy)]
     pub struct Vigilance {
-        /// What share of the money at hand must a request ask for, for people to make time for it? Above 0, to 1; 1 for never. Default: 1%. Auditors call
+        /// At what share of the money at hand do people make time for a request? Above 0, to 1; 1 for never. Default: 1%. Auditors call
         /// 0.5 to 2 % of a year's expenses material.
         pub materiality: Ratio = Ratio::percent(1),
         /// How many proposals in a hundred do people expect to be dishonest? 0 to 1. Default: 2%, assumed; examiners guess that 5 % of

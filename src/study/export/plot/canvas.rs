@@ -185,7 +185,7 @@ pub fn width_of(text: &str, look: Type) -> f64 {
 /// Breaks text between words into lines no wider than `width`; a word that is wider is broken too.
 pub fn wrapped(text: &str, width: f64, look: Type) -> Vec<String> {
     let mut lines: Vec<String> = Vec::new();
-    for word in shortened(&visible_lines(text), LONGEST).split_whitespace().flat_map(|word| broken(word, width, look)) {
+    for word in shortened(&visible_lines(text), LONGEST).split_ascii_whitespace().flat_map(|word| broken(word, width, look)) {
         match lines.last_mut() {
             Some(line) if width_of(&format!("{line} {word}"), look) <= width => {
                 line.push(' ');
