@@ -1,35 +1,46 @@
-//! Notes with which compiler, for which machine and from which commit the crate is built. It decides nothing.
-//! It also lists the small scenarios, so that the program has them wherever it is installed.
+//! Records the compiler, the target and where the commit comes from, and embeds the files under `scenarios/`.
+//!
+//! Rerunning this script recompiles the library and the tests, so it must not watch git or `src`. `main.rs` reads the commit of a
+//! checkout instead.
 
+use std::fs;
+use std::path::Path;
 use std::process::Command;
 
-#[expect(clippy::disallowed_methods, reason = "cargo tells a build script what it needs in the environment")]
+/// Written into every package by `cargo package`.
+const VCS_INFO: &str = ".cargo_vcs_info.json";
+
+#[expect(clippy::disallowed_methods, reason = "cargo passes a build script its inputs in the environment")]
 fn main() {
     let rustc = std::env::var("RUSTC").unwrap_or_else(|_| "rustc".to_owned());
-    let target = std::env::var("TARGET").unwrap_or_default();
-    let commit = answer("git", &["rev-parse", "HEAD"]).map(|commit| {
-        let changed = answer("git", &["status", "--porcelain", "--untracked-files=no"]).is_some_and(|list| !list.is_empty());
-        if changed { commit + " with changes" } else { commit }
-    });
-    for (name, value) in [("RUSTC", answer(&rustc, &["--version"])), ("TARGET", Some(target)), ("COMMIT", commit)] {
+    let target = std::env::var("TARGET").ok();
+    for (name, value) in [("RUSTC", version_of(&rustc)), ("TARGET", target), ("PACKAGED_COMMIT", packaged_commit())] {
         println!("cargo::rustc-env=FOLKMOOT_{name}={}", value.unwrap_or_else(|| "unknown".to_owned()));
+    }
+    println!("cargo::rustc-check-cfg=cfg(git_checkout)");
+    if Path::new(VCS_INFO).exists() {
+        println!("cargo::rerun-if-changed={VCS_INFO}");
+    } else if Path::new(".git").exists() {
+        // A repository further up is somebody else's, and so is its commit.
+        println!("cargo::rustc-cfg=git_checkout");
     }
     let out = std::env::var("OUT_DIR").expect("cargo names a folder");
     for shelf in ["mechanisms", "parts"] {
-        std::fs::write(format!("{out}/{shelf}.rs"), presets(&format!("scenarios/{shelf}")))
-            .expect("cargo's folder can be written");
+        fs::write(format!("{out}/{shelf}.rs"), presets(&format!("scenarios/{shelf}"))).expect("cargo's folder can be written");
         println!("cargo::rerun-if-changed=scenarios/{shelf}");
     }
-    println!("cargo::rerun-if-changed=src");
-    println!("cargo::rerun-if-changed=Cargo.toml");
-    if let Some(log) = answer("git", &["rev-parse", "--git-path", "logs/HEAD"]) {
-        println!("cargo::rerun-if-changed={log}");
-    }
+}
+
+/// The commit that this package was made from; `None` outside a package.
+fn packaged_commit() -> Option<String> {
+    let info = fs::read_to_string(VCS_INFO).ok()?;
+    let commit = info.split_once("\"sha1\":")?.1.split('"').nth(1)?;
+    Some(format!("{commit}{}", if info.contains("\"dirty\": true") { " with changes" } else { "" }))
 }
 
 /// The scenarios of a folder as an array of presets, by name.
 fn presets(folder: &str) -> String {
-    let files = std::fs::read_dir(folder).expect("scenarios are shipped").flatten();
+    let files = fs::read_dir(folder).expect("scenarios are shipped").flatten();
     let mut names: Vec<String> =
         files.filter_map(|file| Some(file.file_name().to_str()?.strip_suffix(".toml")?.to_owned())).collect();
     names.sort();
@@ -38,8 +49,8 @@ fn presets(folder: &str) -> String {
     format!("[{}]", presets.join(",\n"))
 }
 
-/// What a command prints; `None` if it is not there or fails, as `git` does outside a repository.
-fn answer(program: &str, args: &[&str]) -> Option<String> {
-    let output = Command::new(program).args(args).output().ok().filter(|output| output.status.success())?;
+/// What `program --version` prints; `None` if it fails.
+fn version_of(program: &str) -> Option<String> {
+    let output = Command::new(program).arg("--version").output().ok().filter(|output| output.status.success())?;
     String::from_utf8(output.stdout).ok().map(|text| text.trim().to_owned())
 }

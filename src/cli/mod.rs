@@ -128,7 +128,8 @@ const WRONG_REQUEST: u8 = 2;
 
 /// Does what the command line says.
 pub fn main() -> ExitCode {
-    let build = Build { commit: env!("FOLKMOOT_COMMIT"), rustc: env!("FOLKMOOT_RUSTC"), target: env!("FOLKMOOT_TARGET") };
+    // The `folkmoot` program has already set the commit of its checkout; this is for other callers.
+    let build = Build { commit: env!("FOLKMOOT_PACKAGED_COMMIT"), rustc: env!("FOLKMOOT_RUSTC"), target: env!("FOLKMOOT_TARGET") };
     BUILD.get_or_init(|| build);
     match read() {
         Ok((verb, json)) => verb.run().unwrap_or_else(|failure| failure.tell(json)),
