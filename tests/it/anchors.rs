@@ -19,7 +19,7 @@ fn shipped_scenarios_come_near_to_what_was_measured() {
 
 #[test]
 fn the_documentation_has_every_row() {
-    let documentation = include_str!("../../src/validate/lib.rs");
+    let documentation = std::fs::read_to_string("src/validate/lib.rs").expect("sources are text");
     for anchor in STUDIES.iter().flat_map(|study| study.anchors) {
         assert!(
             documentation.contains(&format!("//! {}", anchor.told())),

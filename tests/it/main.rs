@@ -29,6 +29,7 @@ mod mechanisms;
 mod offices;
 mod oracles;
 mod organisation;
+mod packaging;
 mod parameters;
 #[cfg(feature = "parquet")]
 mod parquet;

@@ -1,4 +1,7 @@
 //! Scenarios that come with the program, comments and all.
+//!
+//! A packaged crate cannot read files outside itself, so `presets/` holds copies of the files in `scenarios/`. Edit the originals, then
+//! run `UPDATE_EXPECT=1 cargo test --test it packaging`.
 
 /// A scenario to start from.
 pub struct Preset {
@@ -10,12 +13,12 @@ pub struct Preset {
 
 /// All presets.
 pub const PRESETS: [Preset; 6] = [
-    Preset { name: "partnership", text: include_str!("../../../scenarios/partnership.toml") },
-    Preset { name: "board_approval", text: include_str!("../../../scenarios/board_approval.toml") },
-    Preset { name: "token_vote", text: include_str!("../../../scenarios/token_vote.toml") },
-    Preset { name: "open_network", text: include_str!("../../../scenarios/open_network.toml") },
-    Preset { name: "all_honest", text: include_str!("../../../scenarios/all_honest.toml") },
-    Preset { name: "attacker_alone", text: include_str!("../../../scenarios/attacker_alone.toml") },
+    Preset { name: "partnership", text: include_str!("presets/partnership.toml") },
+    Preset { name: "board_approval", text: include_str!("presets/board_approval.toml") },
+    Preset { name: "token_vote", text: include_str!("presets/token_vote.toml") },
+    Preset { name: "open_network", text: include_str!("presets/open_network.toml") },
+    Preset { name: "all_honest", text: include_str!("presets/all_honest.toml") },
+    Preset { name: "attacker_alone", text: include_str!("presets/attacker_alone.toml") },
 ];
 
 impl Preset {

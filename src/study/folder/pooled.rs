@@ -110,7 +110,7 @@ mod tests {
 
     /// What two groups' decisive decisions, of ten each run, say together.
     fn found(runs: &[[f64; 2]]) -> stats::Summary {
-        let text = include_str!("../../../scenarios/attacker_alone.toml");
+        let text = &std::fs::read_to_string("../../scenarios/attacker_alone.toml").expect("a shipped scenario");
         let scenario = Scenario::parse("two", text).unwrap_or_else(|problems| panic!("{problems}"));
         let columns = Columns::of(&scenario);
         let mut pooled = Decisiveness::new(&scenario, columns.all().enumerate());

@@ -294,7 +294,8 @@ mod tests {
     #[test]
     fn the_last_day_is_a_date_whether_or_not_a_period_ends_on_it() {
         for (every, expected) in [("7 days", 105), ("73 days", 10), ("730 days", 1)] {
-            let text = include_str!("../../../scenarios/partnership.toml")
+            let text = std::fs::read_to_string("../../scenarios/partnership.toml")
+                .expect("a shipped scenario")
                 .replace("\"7 days\"\nreplicates", &format!("\"{every}\"\nreplicates"));
             let scenario = Scenario::parse("dates", &text).expect("a shipped scenario with another period");
             let dates: Vec<f64> = Dates::of(&scenario).days().collect();

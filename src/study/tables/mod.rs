@@ -10,16 +10,7 @@
 //! # The same elsewhere
 //!
 //! Tables are tidy: UTF-8, a comma between cells, a header, an empty cell for what is undefined, and `columns.csv` for what each column
-//! means. Ten lines read them in pandas, polars, DuckDB or R, and find the means that `folkmoot summarize` finds:
-//!
-#![doc = concat!("```python\n", include_str!("../../../tests/python/read_pandas.py"), "```")]
-#![doc = concat!("```python\n", include_str!("../../../tests/python/read_polars.py"), "```")]
-#![doc = concat!("```python\n", include_str!("../../../tests/python/read_duckdb.py"), "```")]
-#![doc = concat!("```r\n", include_str!("../../../tests/r/read.R"), "```")]
-//!
-//! An engine for exploratory modelling can drive the program as a black box; this is EMA Workbench:
-//!
-#![doc = concat!("```python\n", include_str!("../../../tests/python/ema_black_box.py"), "```")]
+//! means. `folkmoot::guide::other_tools` has scripts that read them in pandas, polars, DuckDB and R, and one for EMA Workbench.
 
 mod about;
 mod adjustment;

@@ -182,7 +182,9 @@ mod tests {
 
     #[test]
     fn what_a_group_turned_is_found_however_its_name_is_written() {
-        let text = include_str!("../../../../scenarios/partnership.toml").replace("lead_funder", "Lead-Funder");
+        let text = std::fs::read_to_string("../../scenarios/partnership.toml")
+            .expect("a shipped scenario")
+            .replace("lead_funder", "Lead-Funder");
         let scenario = Scenario::parse("names", &text).expect("a shipped scenario with another name in it");
         let group = scenario.groups.iter().position(|group| group.name == "Lead-Funder").expect("it is there");
         let trials = Trials::run(&[scenario], 0..1, 1, &AtomicBool::new(false)).expect("there is room");
