@@ -25,10 +25,8 @@ fn main() {
         println!("cargo::rustc-cfg=git_checkout");
     }
     let out = std::env::var("OUT_DIR").expect("cargo names a folder");
-    for shelf in ["mechanisms", "parts"] {
-        fs::write(format!("{out}/{shelf}.rs"), presets(&format!("scenarios/{shelf}"))).expect("cargo's folder can be written");
-        println!("cargo::rerun-if-changed=scenarios/{shelf}");
-    }
+    fs::write(format!("{out}/shipped.rs"), format!("[{}]", shipped("").concat())).expect("cargo's folder can be written");
+    println!("cargo::rerun-if-changed=scenarios");
 }
 
 /// The commit that this package was made from; `None` outside a package.
@@ -38,15 +36,22 @@ fn packaged_commit() -> Option<String> {
     Some(format!("{commit}{}", if info.contains("\"dirty\": true") { " with changes" } else { "" }))
 }
 
-/// The scenarios of a folder as an array of presets, by name.
-fn presets(folder: &str) -> String {
-    let files = fs::read_dir(folder).expect("scenarios are shipped").flatten();
-    let mut names: Vec<String> =
-        files.filter_map(|file| Some(file.file_name().to_str()?.strip_suffix(".toml")?.to_owned())).collect();
-    names.sort();
-    let text = |name| format!(r#"include_str!(concat!(env!("CARGO_MANIFEST_DIR"), "/{folder}/{name}.toml"))"#);
-    let presets: Vec<String> = names.iter().map(|name| format!("Preset {{ name: {name:?}, text: {} }}", text(name))).collect();
-    format!("[{}]", presets.join(",\n"))
+/// A `Shipped` expression for every TOML file in and below `scenarios/{folder}`, sorted by name. `folder` is empty or ends in a slash.
+fn shipped(folder: &str) -> Vec<String> {
+    let entries = fs::read_dir(format!("scenarios/{folder}")).expect("scenarios are shipped").flatten();
+    let mut files: Vec<String> = entries.filter_map(|entry| entry.file_name().into_string().ok()).collect();
+    files.sort();
+    let expressions = |file: &String| {
+        let path = format!("scenarios/{folder}{file}");
+        let Some(stem) = file.strip_suffix(".toml") else {
+            return if Path::new(&path).is_dir() { shipped(&format!("{folder}{file}/")) } else { Vec::new() };
+        };
+        // These experiments have the same file names as their scenarios.
+        let name = if folder == "history/experiments/" { format!("{stem}_experiment") } else { stem.to_owned() };
+        let text = format!(r#"include_str!(concat!(env!("CARGO_MANIFEST_DIR"), "/{path}"))"#);
+        vec![format!("Shipped {{ folder: {folder:?}, file: {file:?}, preset: Preset {{ name: {name:?}, text: {text} }} }},\n")]
+    };
+    files.iter().flat_map(expressions).collect()
 }
 
 /// What `program --version` prints; `None` if it fails.

@@ -1,12 +1,13 @@
 //! The command line: one file per verb. Data goes to standard output, words to standard error.
 //!
 //! Exit codes: 0 all went well, 1 it failed, 2 the request was wrong, 3 some runs failed and the rest are complete,
-//! 130 interrupted and can be taken up again.
+//! 4 a limit of `stress --gate` is not met, 130 interrupted and can be taken up again.
 
 mod answer;
 mod brief;
 mod check;
 mod compare;
+mod completions;
 mod conducting;
 mod dead;
 mod discover;
@@ -15,6 +16,7 @@ mod failure;
 mod figures;
 mod finding;
 mod line;
+mod man;
 mod merge;
 mod metrics;
 mod misread;
@@ -29,6 +31,7 @@ mod rules;
 mod run;
 mod scenario;
 mod sensitivity;
+mod shipped;
 mod specimens;
 mod stages;
 mod stress;
@@ -53,30 +56,35 @@ use std::process::ExitCode;
 
 const EXAMPLES: &str = "\
 Start here:
-  folkmoot new --list                      what there is to start from
-  folkmoot rules                           what a scenario can say, rule by rule
-  folkmoot new partnership                 a scenario file of your own
-  folkmoot explain partnership.toml        its rules in plain words
-  folkmoot run partnership.toml            run it: numbers, tables, pictures
-  folkmoot sweep window.toml               run it under many rules: see `folkmoot new --experiment`
-  folkmoot sensitivity output/window       which of its inputs the outcomes depend on
-  folkmoot summarize output/window         what a sweep says: the best, and against a baseline
-  folkmoot discover output/window --where 'harm_passed_share > 60%'    where it goes wrong
-  folkmoot plot output/window              pictures of it
-  folkmoot power partnership.toml          who could turn a decision, before anybody acts
-  folkmoot trace partnership.toml          the story of one run, day by day
-  folkmoot stress partnership.toml         how it falls, at what price, and what helps
-  folkmoot compare a.toml b.toml           two rule sets under the same dice
-  folkmoot brief a.toml b.toml             one page on which funders decide";
+  folkmoot new --list                                     scenarios and experiments to start from
+  folkmoot rules                                          what a scenario can specify, rule by rule
+  folkmoot new partnership                                write a scenario file of your own
+  folkmoot explain partnership.toml                       its rules in plain words
+  folkmoot run partnership.toml                           run it: numbers, tables, plots
+  folkmoot power partnership.toml                         who is pivotal, before anybody acts
+  folkmoot trace partnership.toml                         the story of one run, day by day
+  folkmoot stress partnership.toml                        how it can be attacked, and what helps
+  folkmoot new board_approval                             a second rule set
+  folkmoot compare partnership.toml board_approval.toml   both, with the same random numbers
+  folkmoot brief partnership.toml board_approval.toml     one page for funders
+  folkmoot new where_it_fails                             an experiment on partnership.toml
+  folkmoot sweep where_it_fails.toml                      run it under 1000 variants
+  folkmoot sensitivity output/where_it_fails              which inputs the outcomes depend on
+  folkmoot summarize output/where_it_fails --by objections.seats   results by one lever
+  folkmoot discover output/where_it_fails --where 'drained_share > 20%'   where it goes wrong
+  folkmoot plot output/where_it_fails                     plots of the sweep";
 
 /// Stands below the help of verbs that run many runs, too.
 const EXIT_CODES: &str = "\
 Exit codes: 0 all went well, 1 it failed, 2 the request was wrong,
 3 some runs failed and the rest are complete, 130 interrupted (`--resume` goes on).";
 
+/// The exit code that only `stress` has.
+const GATE_EXIT_CODE: &str = "`stress --gate` exits with 4 when a limit is broken or not shown to hold.";
+
 /// Simulate a governance rule set before you adopt it.
 #[derive(Parser)]
-#[command(name = "folkmoot", version, after_help = format!("{EXAMPLES}\n\n{EXIT_CODES}"), max_term_width = 100)]
+#[command(name = "folkmoot", version, after_help = format!("{EXAMPLES}\n\n{EXIT_CODES}\n{GATE_EXIT_CODE}"), max_term_width = 100)]
 struct CommandLine {
     #[command(subcommand)]
     verb: Verb,
@@ -121,6 +129,8 @@ verbs! {
     Stress: stress,
     Brief: brief,
     Validate: validate,
+    Completions: completions,
+    Man: man,
 }
 
 /// Exit code for a wrong request.
@@ -129,7 +139,8 @@ const WRONG_REQUEST: u8 = 2;
 /// Does what the command line says.
 pub fn main() -> ExitCode {
     // The `folkmoot` program has already set the commit of its checkout; this is for other callers.
-    let build = Build { commit: env!("FOLKMOOT_PACKAGED_COMMIT"), rustc: env!("FOLKMOOT_RUSTC"), target: env!("FOLKMOOT_TARGET") };
+    let build =
+        Build { commit: env!("FOLKMOOT_PACKAGED_COMMIT"), rustc: env!("FOLKMOOT_RUSTC"), target: env!("FOLKMOOT_TARGET") };
     BUILD.get_or_init(|| build);
     match read() {
         Ok((verb, json)) => verb.run().unwrap_or_else(|failure| failure.tell(json)),

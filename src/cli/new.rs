@@ -1,34 +1,35 @@
-//! `folkmoot new`: a scenario to start from, comments and all.
+//! `folkmoot new`: writes a shipped scenario or experiment, with its comments.
 
-use super::specimens::{self, SHELVES};
+use super::shipped::{self, FILES, Kind, SECTIONS, Shipped};
 use super::telling::wrapped_after;
 use super::{Failure, figures, talk};
 use crate::plan::STARTER;
-use crate::scenario::{Preset, nearest_or_all};
-use std::fs::File;
+use crate::scenario::{PRESETS, Preset, nearest_or_all};
+use std::fs::{self, File};
 use std::io::{self, ErrorKind, Write};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 const EXAMPLES: &str = "\
 Examples:
-  folkmoot new --list                   what there is to start from
-  folkmoot new partnership              writes partnership.toml here
-  folkmoot new partnership ours.toml    writes ours.toml; a file that is there is never overwritten
-  folkmoot new recall                   a small scenario that shows one rule
-  folkmoot new --experiment             writes experiment.toml, which sweeps partnership.toml
-  folkmoot new --experiment ours.toml   the same under another name";
+  folkmoot new --list                     everything there is to start from
+  folkmoot new partnership                writes partnership.toml here
+  folkmoot new partnership ours.toml      writes ours.toml; never overwrites a file
+  folkmoot new recall                     a small scenario that shows one rule
+  folkmoot new beanstalk_experiment       an experiment, with its scenario beanstalk.toml
+  folkmoot new --experiment               a template, experiment.toml, for partnership.toml
+  folkmoot new --experiment window.toml   the template under another name";
 
 /// Write a scenario or an experiment to start from
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Args {
-    /// Name of the preset
+    /// Name of a shipped scenario, experiment or file of limits; an experiment is written together with its scenario
     #[arg(required_unless_present_any = ["list", "experiment"])]
     preset: Option<String>,
     /// Where to write it [default: the preset's name with .toml, here]
     path: Option<PathBuf>,
-    /// List the presets
+    /// List the shipped files
     #[arg(long, conflicts_with_all = ["preset", "path"])]
     list: bool,
     /// Write an experiment for `folkmoot sweep`, comments and all [default path: experiment.toml]
@@ -48,27 +49,59 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
         return Ok(ExitCode::SUCCESS);
     }
     let Some(name) = &args.preset else {
-        return talk::print(&SHELVES.map(shelf).join("\n"));
+        return talk::print(&SECTIONS.map(section).join("\n"));
     };
-    let path = args.path.clone().unwrap_or_else(|| PathBuf::from(format!("{name}.toml")));
-    let Some(preset) = specimens::all().find(|preset| preset.name == name) else {
-        let near = nearest_or_all(name, &specimens::all().map(|preset| preset.name).collect::<Vec<_>>());
+    let Some(file) = shipped::named(name) else {
+        let near = nearest_or_all(name, &FILES.iter().map(|file| file.preset.name).collect::<Vec<_>>());
         let hint = near.as_deref().filter(|hint| hint.ends_with('?')).unwrap_or("`folkmoot new --list` names them");
-        return Err(Failure::wrong("the command line", &format!("`{name}`"), "a scenario that comes with Folkmoot", hint));
+        let expected = "a scenario or experiment that comes with Folkmoot";
+        return Err(Failure::wrong("the command line", &format!("`{name}`"), expected, hint));
     };
-    write_new(preset.text, &path)?;
-    talk::say(&format!("wrote {}; `folkmoot run {}` runs it", path.display(), path.display()));
+    let path = args.path.clone().unwrap_or_else(|| PathBuf::from(file.file_name()));
+    write_new(&file.text(), &path)?;
+    if let Some(scenario) = file.scenario() {
+        write_scenario(scenario, &path).inspect_err(|_| drop(fs::remove_file(&path)))?;
+    }
+    let shown = path.display();
+    talk::say(&match file.kind() {
+        Kind::Scenario => format!("wrote {shown}; `folkmoot run {shown}` runs it"),
+        Kind::Experiment => format!("wrote {shown}; `folkmoot sweep {shown}` runs it"),
+        Kind::Limits => format!("wrote {shown}; `folkmoot stress SCENARIO --gate {shown}` checks a scenario against it"),
+    });
     Ok(ExitCode::SUCCESS)
 }
 
-/// Presets under their heading, each with the rule that it shows or else the question that it asks.
-fn shelf((heading, presets): (&str, &[Preset])) -> String {
+/// Writes the scenario of an experiment next to the experiment's file. An existing scenario is kept, since the user may have edited it.
+fn write_scenario(scenario: &Shipped, experiment: &Path) -> Result<(), Failure> {
+    let path = experiment.with_file_name(scenario.file_name());
+    let shown = path.display().to_string();
+    if path.file_name() == experiment.file_name() {
+        let found = "the name of the scenario that the experiment needs";
+        return Err(Failure::wrong(&shown, found, "a name for the experiment", "choose another file name"));
+    }
+    match fs::read(&path) {
+        Ok(existing) if existing == scenario.text().as_bytes() => {}
+        Ok(_) => talk::say(&format!("warning: the experiment will use the existing {shown}, which differs from the shipped one")),
+        Err(_) => {
+            write_new(&scenario.text(), &path)?;
+            talk::say(&format!("wrote {shown}, the scenario of the experiment"));
+        }
+    }
+    Ok(())
+}
+
+/// Lists a folder's files under its heading, each with the rule that it shows or else the question that it asks.
+fn section((folder, kind, heading): (&'static str, Kind, &str)) -> String {
+    // `PRESETS` has the top folder in the order that suits a newcomer.
+    let presets: Vec<&Preset> = if folder.is_empty() { PRESETS.iter().collect() } else { shipped::in_folder(folder).collect() };
+    let width = presets.iter().map(|preset| preset.name.len()).fold(19, usize::max);
     let line = |preset: &Preset| {
         let whose = figures::behind(", after ", preset.tag("after").unwrap_or_default());
-        let about = format!("{}{whose}", preset.tag("# Shows").unwrap_or(preset.question()));
-        wrapped_after(&format!("  {:19} ", preset.name), &about, &" ".repeat(22))
+        let purpose = if kind == Kind::Limits { "How much damage may an attacker's budget buy?" } else { preset.question() };
+        let about = format!("{}{whose}", preset.tag("# Shows").unwrap_or(purpose));
+        wrapped_after(&format!("  {:width$} ", preset.name), &about, &" ".repeat(width + 3))
     };
-    format!("{heading}\n{}", presets.iter().map(line).collect::<String>())
+    format!("{heading}\n{}", presets.into_iter().map(line).collect::<String>())
 }
 
 /// Writes a new file. One that is already there is left alone.

@@ -1,17 +1,10 @@
-//! The scenarios that come with the program: whole organisations, and small ones that show one thing. The build finds the small ones in
-//! their folders, so nobody keeps a list.
+//! Finds where the shipped scenarios use a term of the catalogue, as examples for `folkmoot rules`.
 
+use super::shipped;
 use crate::scenario::{Node, PRESETS, Preset, Term, entries, inline};
 use serde::Serialize;
 use std::sync::LazyLock;
 use toml::de::{DeTable, DeValue};
-
-/// Each shelf under its heading.
-pub const SHELVES: [(&str, &[Preset]); 3] = [
-    ("Organisations to start from", &PRESETS),
-    ("Small scenarios that show one rule", &include!(concat!(env!("OUT_DIR"), "/mechanisms.rs"))),
-    ("Small scenarios that show people, money and attacks", &include!(concat!(env!("OUT_DIR"), "/parts.rs"))),
-];
 
 /// A place where a shipped scenario uses a term.
 #[derive(Serialize)]
@@ -28,9 +21,9 @@ pub struct Specimen {
     pub after: Option<&'static str>,
 }
 
-/// All of them.
+/// The scenarios that examples are taken from: whole organisations, and small ones that show one thing.
 pub fn all() -> impl Iterator<Item = &'static Preset> {
-    SHELVES.into_iter().flat_map(|(_, shelf)| shelf)
+    PRESETS.iter().chain(["mechanisms/", "parts/"].into_iter().flat_map(shipped::in_folder))
 }
 
 /// One place in each scenario that uses a term: first where it was written for it, then the shortest.
@@ -99,10 +92,5 @@ mod tests {
             shown.push(term.name.as_str());
         }
         assert_eq!(MECHANISMS.iter().chain(MOVES).find(|key| !shown.contains(key)), None);
-    }
-
-    #[test]
-    fn no_two_scenarios_of_the_catalogue_share_a_name() {
-        assert_eq!(crate::cli::figures::once(all().map(|preset| preset.name)).len(), all().count());
     }
 }

@@ -8,8 +8,8 @@ use std::process::ExitCode;
 
 const EXAMPLES: &str = "\
 Examples:
-  folkmoot validate --vectors published.json            kind by kind, and what failed
-  folkmoot validate --vectors published.json --json     the same as one JSON object
+  folkmoot validate          kind by kind, and what failed
+  folkmoot validate --json   the results as one JSON object
 
 A kind is answered by a `rule` (a state machine, a tally, an index), by `theory` (an equilibrium, a
 closed form) or by the `engine` (a closed form that a run confirms within 4.5 standard errors;
@@ -20,13 +20,16 @@ A vector whose inputs make no sense fails alone, and it is said where they do no
 
 Exit codes: 0 nothing failed, 1 something did, 2 the file or a vector in it makes no sense.";
 
+/// The vectors that are checked unless `--vectors` names a file.
+const PUBLISHED: &str = include_str!("../../tests/vectors/published.json");
+
 /// Check rules, indices and closed forms against published numbers
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Args {
-    /// File of vectors, schema `folkmoot-vectors/1`
+    /// File of vectors, schema `folkmoot-vectors/1` [default: the published vectors built into the program]
     #[arg(long, value_name = "FILE")]
-    pub vectors: PathBuf,
+    pub vectors: Option<PathBuf>,
     /// Print one JSON object instead of a table
     #[arg(long)]
     pub json: bool,
@@ -37,8 +40,8 @@ pub struct Args {
 /// # Errors
 /// A file that cannot be read or makes no sense, and standard output that does not take the answer.
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
-    let file = args.vectors.display().to_string();
-    let text = std::fs::read_to_string(&args.vectors).map_err(|error| {
+    let file = args.vectors.as_ref().map_or_else(|| "the built-in vectors".to_owned(), |path| path.display().to_string());
+    let text = args.vectors.as_ref().map_or_else(|| Ok(PUBLISHED.to_owned()), std::fs::read_to_string).map_err(|error| {
         let expected = "a file of vectors that can be read";
         Failure::wrong(&file, &error.to_string(), expected, "`--vectors FILE` names it")
     })?;

@@ -49,6 +49,7 @@ mod robust;
 mod scenario;
 mod sensitivity;
 mod series;
+mod shipped;
 mod stages;
 mod stress;
 mod summarize;

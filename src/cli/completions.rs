@@ -1,0 +1,28 @@
+//! `folkmoot completions`: prints a completion script for a shell.
+
+use super::{CommandLine, Failure, talk};
+use clap::CommandFactory;
+use clap_complete::Shell;
+use std::process::ExitCode;
+
+const EXAMPLES: &str = "\
+Examples:
+  folkmoot completions bash > folkmoot.bash    source this file from ~/.bashrc
+  folkmoot completions zsh > _folkmoot         move this file to a folder in $fpath
+  folkmoot completions fish > folkmoot.fish    move this file to ~/.config/fish/completions";
+
+/// Print a completion script for a shell
+#[derive(clap::Args)]
+#[command(after_help = EXAMPLES)]
+pub struct Args {
+    /// The shell
+    shell: Shell,
+}
+
+/// Prints the script.
+pub fn run(args: &Args) -> Result<ExitCode, Failure> {
+    // The generator panics when a write fails, as on a closed pipe, so it writes to memory.
+    let mut script = Vec::new();
+    clap_complete::generate(args.shell, &mut CommandLine::command(), "folkmoot", &mut script);
+    talk::print(&String::from_utf8_lossy(&script))
+}

@@ -1,0 +1,42 @@
+//! `folkmoot man`: manual pages, generated from the help.
+
+use super::{CommandLine, Failure, talk};
+use crate::folder::write_new;
+use clap::{Command, CommandFactory};
+use clap_mangen::Man;
+use std::path::PathBuf;
+use std::process::ExitCode;
+
+const EXAMPLES: &str = "\
+Examples:
+  folkmoot man > folkmoot.1      the main page; `man ./folkmoot.1` shows it
+  folkmoot man --out man/man1    also folkmoot-run.1 and a page for every other subcommand";
+
+/// Print the manual page, or write the pages of all subcommands
+#[derive(clap::Args)]
+#[command(after_help = EXAMPLES)]
+pub struct Args {
+    /// Write all pages into this folder, replacing earlier ones
+    #[arg(long, value_name = "DIR")]
+    out: Option<PathBuf>,
+}
+
+/// Prints the main page or writes all pages.
+pub fn run(args: &Args) -> Result<ExitCode, Failure> {
+    let mut program = CommandLine::command().disable_help_subcommand(true);
+    program.build();
+    let Some(folder) = &args.out else { return talk::print(&page(&program).1) };
+    for (name, text) in std::iter::once(&program).chain(program.get_subcommands()).map(page) {
+        write_new(&folder.join(name), text.as_bytes())?;
+    }
+    talk::say(&format!("wrote the manual pages to {}", folder.display()));
+    Ok(ExitCode::SUCCESS)
+}
+
+/// Renders the page of a command: its file name and its roff source.
+fn page(command: &Command) -> (String, String) {
+    let man = Man::new(command.clone()).source(concat!("folkmoot ", env!("CARGO_PKG_VERSION")));
+    let mut roff = Vec::new();
+    man.render(&mut roff).expect("writing to memory cannot fail");
+    (man.get_filename(), String::from_utf8_lossy(&roff).replacen(".SH EXTRA\n", ".SH \"EXAMPLES AND NOTES\"\n", 1))
+}

@@ -1,0 +1,84 @@
+//! The TOML files under `scenarios/`, embedded by the build script so that an installed program has them.
+
+use crate::scenario::Preset;
+
+/// An embedded file.
+pub struct Shipped {
+    /// Its folder below `scenarios/`: empty, or ending in a slash.
+    folder: &'static str,
+    /// Its file name in that folder.
+    file: &'static str,
+    /// Its name for `folkmoot new`, and its original text.
+    pub preset: Preset,
+}
+
+/// What a file is for.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Kind {
+    /// Input of `run`.
+    Scenario,
+    /// Input of `sweep`.
+    Experiment,
+    /// Input of `stress --gate`.
+    Limits,
+}
+
+/// All embedded files.
+pub static FILES: &[Shipped] = &include!(concat!(env!("OUT_DIR"), "/shipped.rs"));
+
+/// The sections of `folkmoot new --list`: folder, kind of its files, heading.
+pub const SECTIONS: [(&str, Kind, &str); 10] = [
+    ("", Kind::Scenario, "Organisations to start from"),
+    ("mechanisms/", Kind::Scenario, "Small scenarios that show one rule"),
+    ("parts/", Kind::Scenario, "Small scenarios that show people, money and attacks"),
+    ("history/", Kind::Scenario, "Historical attacks"),
+    ("experiments/patterns/organisations/", Kind::Scenario, "Scenarios of the experiments on known patterns"),
+    ("bench/", Kind::Scenario, "Scenarios for measuring speed"),
+    ("experiments/", Kind::Experiment, "Experiments for `folkmoot sweep`, each written with its scenario"),
+    ("experiments/patterns/", Kind::Experiment, "Experiments on known patterns"),
+    ("history/experiments/", Kind::Experiment, "Experiments on historical attacks"),
+    ("gate/", Kind::Limits, "Limits for `folkmoot stress --gate`"),
+];
+
+/// Finds a file by its name for `folkmoot new`.
+pub fn named(name: &str) -> Option<&'static Shipped> {
+    FILES.iter().find(|file| file.preset.name == name)
+}
+
+/// Lists the files directly in a folder, sorted by name.
+pub fn in_folder(folder: &'static str) -> impl Iterator<Item = &'static Preset> {
+    FILES.iter().filter(move |file| file.folder == folder).map(|file| &file.preset)
+}
+
+impl Shipped {
+    /// What the file is for.
+    pub fn kind(&self) -> Kind {
+        SECTIONS.iter().find(|(folder, ..)| *folder == self.folder).map_or(Kind::Scenario, |(_, kind, _)| *kind)
+    }
+
+    /// The file name that `folkmoot new` uses by default.
+    pub fn file_name(&self) -> String {
+        format!("{}.toml", self.preset.name)
+    }
+
+    /// The scenario that an experiment sweeps; `None` for other files.
+    pub fn scenario(&self) -> Option<&'static Shipped> {
+        named(self.scenario_path()?.rsplit('/').next()?.strip_suffix(".toml")?)
+    }
+
+    /// The text to write. Paths to other shipped files, in the key `scenario` and in comments, become file names in one folder.
+    pub fn text(&self) -> String {
+        let mut text = self.preset.text.to_owned();
+        if let Some((path, scenario)) = self.scenario_path().zip(self.scenario()) {
+            text = text.replace(&format!("\"{path}\""), &format!("\"{}\"", scenario.file_name()));
+        }
+        FILES
+            .iter()
+            .fold(text, |text, other| text.replace(&format!("scenarios/{}{}", other.folder, other.file), &other.file_name()))
+    }
+
+    /// The value of an experiment's key `scenario`.
+    fn scenario_path(&self) -> Option<&'static str> {
+        self.preset.text.lines().find(|line| line.starts_with("scenario "))?.split('"').nth(1)
+    }
+}
