@@ -11,9 +11,10 @@ use std::process::ExitCode;
 
 const EXAMPLES: &str = "\
 Examples:
-  folkmoot check partnership.toml                  what is wrong with it, with line, column and a way out
+  folkmoot new partnership
+  folkmoot check partnership.toml                  errors, with line, column and a suggested fix
   folkmoot check partnership.toml --resolved       the whole scenario, every default written out
-  folkmoot check partnership.toml --dead           what could be left out: parameters that move no metric
+  folkmoot check partnership.toml --dead           parameters that move no metric
   folkmoot check --schema > scenario.schema.json   for editors that complete and check TOML
 
 Drafting errors are warnings, each with what mends it. In JSON a warning is {kind, place, found, expected, hint},

@@ -9,9 +9,12 @@ use std::process::ExitCode;
 
 const EXAMPLES: &str = "\
 Examples:
-  folkmoot sweep window.toml --shard 0/2; folkmoot sweep window.toml --shard 1/2
-  folkmoot merge output/window                           the parts are in output/window/shards
-  folkmoot merge a/0-of-2 b/1-of-2 --out output/window   parts that were brought from elsewhere
+  folkmoot new partnership
+  folkmoot new --experiment window.toml
+  folkmoot sweep window.toml --shard 0/2
+  folkmoot sweep window.toml --shard 1/2
+  folkmoot merge output/window/shards/* --out joined   parts named one by one, from any place
+  folkmoot merge output/window                         all parts in output/window/shards
 
 The results are those of the sweep without parts, byte for byte. What is missing is named, with the
 line that runs it.";

@@ -10,9 +10,10 @@ use std::process::ExitCode;
 
 const EXAMPLES: &str = "\
 Examples:
-  folkmoot metrics                      a table to read
-  folkmoot metrics partnership.toml     the columns of this scenario's tables
-  folkmoot metrics --json               [{id, unit, better, when, definition, source}, ...]
+  folkmoot metrics                    a table to read
+  folkmoot metrics --json             [{id, unit, better, when, definition, source}, ...]
+  folkmoot new partnership
+  folkmoot metrics partnership.toml   the columns of this scenario's tables
 
 `better` says which way is better; `-` means that the metric describes, neither good nor bad.
 `when`: `run` metrics have one value per run, `run and series` metrics also one at each reporting date.

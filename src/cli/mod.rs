@@ -63,14 +63,14 @@ Start here:
   folkmoot run partnership.toml                           run it: numbers, tables, plots
   folkmoot power partnership.toml                         who is pivotal, before anybody acts
   folkmoot trace partnership.toml                         the story of one run, day by day
-  folkmoot stress partnership.toml                        how it can be attacked, and what helps
+  folkmoot stress partnership.toml --no-changes --runs 1500   a quick search for attacks
   folkmoot new board_approval                             a second rule set
-  folkmoot compare partnership.toml board_approval.toml   both, with the same random numbers
-  folkmoot brief partnership.toml board_approval.toml     one page for funders
+  folkmoot compare partnership.toml board_approval.toml   both, on the same random numbers
+  folkmoot brief partnership.toml board_approval.toml --quick   one page for funders
   folkmoot new where_it_fails                             an experiment on partnership.toml
   folkmoot sweep where_it_fails.toml                      run it under 1000 variants
   folkmoot sensitivity output/where_it_fails              which inputs the outcomes depend on
-  folkmoot summarize output/where_it_fails --by objections.seats   results by one lever
+  folkmoot summarize output/where_it_fails --by insiders.seats   results by one lever
   folkmoot discover output/where_it_fails --where 'drained_share > 20%'   where it goes wrong
   folkmoot plot output/where_it_fails                     plots of the sweep";
 

@@ -16,9 +16,11 @@ use std::process::ExitCode;
 
 const EXAMPLES: &str = "\
 Examples:
-  folkmoot replay 5c0b2e9d4f1a7e63 output/window            the numbers of one run
-  folkmoot replay 5c0b2e9d4f1a7e63 output/window --trace    its story, day by day
-  folkmoot replay 5c0b2e9d4f1a7e63 --trace --proposal gardens-7
+  folkmoot new partnership
+  folkmoot run partnership.toml --replicates 10
+  folkmoot replay c1613a7f output/partnership           the numbers of one run
+  folkmoot replay c1613a7f output/partnership --trace   its story, day by day
+  folkmoot replay c1613a7f --trace --proposal gardens-7
 
 RUN_ID is the first cell of a row of runs.csv; its first digits are enough where no other run has
 them. Without DIR the run is looked for in this folder if it holds results, else in every folder below

@@ -13,12 +13,13 @@ use std::process::ExitCode;
 
 const EXAMPLES: &str = "\
 Examples:
-  folkmoot run scenarios/partnership.toml
-  folkmoot run partnership.toml --replicates 1000 --seed 8
-  folkmoot run partnership.toml --set people.core.count=5 --out output/five
-  folkmoot run partnership.toml --resume     go on where an interruption left it
+  folkmoot new partnership
+  folkmoot run partnership.toml
+  folkmoot run partnership.toml --resume          continue after an interruption
   folkmoot run partnership.toml --resume --all    print every metric of a finished folder
-  folkmoot run partnership.toml --json       one object, as below
+  folkmoot run partnership.toml --resume --json   one JSON object, as below
+  folkmoot run partnership.toml --replicates 50 --seed 8 --out output/seed-8
+  folkmoot run partnership.toml --set people.core.count=5 --replicates 50 --out output/five
 
 The folder holds runs.csv (a row per run), summary.csv, series.csv, columns.csv (what every
 column means), the scenario with every default written out, pictures, and a manifest. The same

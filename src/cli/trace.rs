@@ -8,13 +8,14 @@ use std::process::ExitCode;
 
 const EXAMPLES: &str = "\
 Examples:
-  folkmoot trace partnership.toml                           two years in brief
+  folkmoot new partnership
+  folkmoot trace partnership.toml                          two years in brief
   folkmoot trace partnership.toml --replicate 3 --from 30 --to 60
-  folkmoot trace partnership.toml --proposal gardens-7      from the idea to the delivered work
-  folkmoot trace partnership.toml --party 'core 1'          what one party did
-  folkmoot trace partnership.toml --set 'decisions.operational.route.review.optimistic.window=\"1 day\"' \\
-      --proposal gardens-7                                  the same proposal under another rule
-  folkmoot trace partnership.toml --json | jq 'select(.event == \"objected\")'
+  folkmoot trace partnership.toml --proposal gardens-7     from the idea to the delivered work
+  folkmoot trace partnership.toml --party 'core 1'         what one party did
+  folkmoot trace partnership.toml --proposal gardens-7 \\
+      --set 'decisions.operational.route.review.optimistic.window=\"1 day\"'
+  folkmoot trace partnership.toml --json | grep objected   one JSON object per event
 
 A proposal is called by its source and which of the source's ideas it is, from 1: `gardens-7` is the
 seventh idea of `gardens`, the same idea under every rule. Ideas that were kept back have numbers too.

@@ -12,9 +12,13 @@ use std::process::ExitCode;
 
 const EXAMPLES: &str = "\
 Examples:
-  folkmoot verify output/window                    twenty rows made again, and the hash of all files
-  folkmoot verify output/window --sample 500 --seed 3
-  folkmoot verify output/window/shards/0-of-4      one part of a sweep
+  folkmoot new partnership
+  folkmoot new --experiment window.toml
+  folkmoot sweep window.toml
+  folkmoot verify output/window         rerun twenty rows, check the hash of all files
+  folkmoot verify output/window --sample 50 --seed 3
+  folkmoot sweep window.toml --shard 0/4 --out parts
+  folkmoot verify parts/shards/0-of-4   one part of a sweep
 
 Rows are chosen by the seed and made again from the copies of experiment and scenario in the folder,
 which may have come from another machine. Each has to come out byte for byte as it stands in

@@ -23,6 +23,8 @@ mod explain;
 mod folders;
 mod fuzz;
 mod groups;
+#[cfg(unix)]
+mod help_examples;
 mod history;
 mod laws;
 mod mechanisms;

@@ -27,9 +27,11 @@ use words::quoted;
 
 const EXAMPLES: &str = "\
 Examples:
-  folkmoot brief partnership.toml board_approval.toml
-  folkmoot brief partnership.toml --with 'A week to object:decisions.operational.route.review.optimistic.window=\"7 days\"'
-  folkmoot brief a.toml b.toml --quick
+  folkmoot new partnership
+  folkmoot new board_approval
+  folkmoot brief partnership.toml board_approval.toml --trials 200
+  folkmoot brief partnership.toml --quick --out week \\
+      --with 'A week to object:decisions.operational.route.review.optimistic.window=\"7 days\"'
 
 The page says which rule set to choose, what it costs, and what has to be true for that. Seven things
 decide, in this order: few organisations stand still in the end (10 of 100 more count), little money is

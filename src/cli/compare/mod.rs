@@ -18,11 +18,14 @@ use std::process::ExitCode;
 
 const EXAMPLES: &str = "\
 Examples:
+  folkmoot new partnership
+  folkmoot new board_approval
   folkmoot compare partnership.toml board_approval.toml --replicates 200
   folkmoot compare partnership.toml \\
       --with 'week:decisions.operational.route.review.optimistic.window=\"7 days\"'
-  folkmoot compare partnership.toml --with two:people.core.count=2 --with six:people.core.count=6
-  folkmoot compare a.toml b.toml --metrics harm_passed_share,delay_median_days --out output/a-b
+  folkmoot compare partnership.toml --with three:people.core.count=3 --with six:people.core.count=6
+  folkmoot compare partnership.toml board_approval.toml \\
+      --metrics harm_passed_share,delay_median_days --out output/comparison
 
 All run replicate r with the same dice: the same ideas meet the same people. A difference is taken run
 by run, second less first, with Student's 95 % interval (Newcombe's for yes or no), of shares in points

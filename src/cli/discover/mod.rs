@@ -23,10 +23,12 @@ use std::process::ExitCode;
 
 const EXAMPLES: &str = "\
 Examples:
-  folkmoot discover output/worlds --where 'drained_share > 10%'
-  folkmoot discover output/worlds --where 'captured = yes' --inputs attention,window
-  folkmoot discover output/worlds --where 'delay_p90_days > 2 weeks' --density 80%
-  folkmoot discover output/worlds --where 'harm_passed_share >= 60%' --alpha 2% --hold-out 0
+  folkmoot new where_it_fails
+  folkmoot sweep where_it_fails.toml --out sample
+  folkmoot discover sample --where 'drained_share > 20%'
+  folkmoot discover sample --where 'captured = yes' --inputs insiders.seats,window
+  folkmoot discover sample --where 'delay_p90_days > 2 weeks' --density 80%
+  folkmoot discover sample --where 'harm_passed_share >= 60%' --alpha 2% --hold-out 0
 
 A sweep whose axes are sampled (random, latin_hypercube, sobol) over many points tells most. Levers and
 worlds are searched alike; an axis of words or rules works too, by taking values out.

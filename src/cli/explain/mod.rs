@@ -17,11 +17,13 @@ use std::process::ExitCode;
 
 const EXAMPLES: &str = "\
 Examples:
-  folkmoot explain partnership.toml                        the rules, how long they take, who can carry and stop
-  folkmoot explain partnership.toml board_approval.toml    what changes, who gains and who loses
-  folkmoot explain partnership.toml --markdown > rules.md  numbered articles to adopt
-  folkmoot explain partnership.toml --odd > model.md       the model, described for a journal
-  folkmoot explain partnership.toml --out rules            all of it in a folder";
+  folkmoot new partnership
+  folkmoot new board_approval
+  folkmoot explain partnership.toml                         the rules, their timing, who decides
+  folkmoot explain partnership.toml board_approval.toml     what changes, who gains and who loses
+  folkmoot explain partnership.toml --markdown > rules.md   numbered articles to adopt
+  folkmoot explain partnership.toml --odd > model.md        the model, described for a journal
+  folkmoot explain partnership.toml --out rules             all of it in a folder";
 
 /// Read a rule set back in plain words, or say what another one changes
 #[derive(clap::Args)]

@@ -15,10 +15,12 @@ use std::process::ExitCode;
 
 const EXAMPLES: &str = "\
 Examples:
-  folkmoot plot output/window_and_threshold                        whatever fits the design
-  folkmoot plot output/window_and_threshold --kind map,front --metric harm_passed_share,delay_p90_days
-  folkmoot plot output/window_and_threshold --by window --kind ribbon,ecdf
-  folkmoot plot output/window_and_threshold --front decisions_per_month:up,power_imbalance:down
+  folkmoot new window_and_threshold
+  folkmoot sweep window_and_threshold.toml --replicates 20 --out grid
+  folkmoot plot grid   whatever fits the design
+  folkmoot plot grid --kind map,front --metric harm_passed_share,delay_p90_days
+  folkmoot plot grid --by window --kind ribbon,ecdf
+  folkmoot plot grid --front decisions_per_month:up,power_imbalance:down
 
 Kinds:
   map        a cell for each pair of values of two levers; framed cells cannot be told from the best

@@ -19,12 +19,14 @@ use std::process::ExitCode;
 
 const EXAMPLES: &str = "\
 Examples:
-  folkmoot power --weights 5,4,3 --quota 8             8 votes or more carry
+  folkmoot power --weights 5,4,3 --quota 8       8 votes or more carry
   folkmoot power --weights France=4,Italy=4,Luxembourg=1 --quota '> 50%'
-  folkmoot power --file shares.csv --quota 2/3 --json  columns name and weight
   folkmoot power --weights 5,4,3 --quota 8 --out power.svg
-  folkmoot power partnership.toml                      the whole way of each decision, then each stage
-  folkmoot power partnership.toml --out power/         whole_way.csv, power.csv by stage, pictures
+  printf 'name,weight\\nAda,5\\nBen,4\\nCy,3\\n' > shares.csv
+  folkmoot power --file shares.csv --quota 2/3 --json
+  folkmoot new partnership
+  folkmoot power partnership.toml                across all stages of a decision, then by stage
+  folkmoot power partnership.toml --out power/   whole_way.csv, power.csv by stage, plots
 
 A quota is a number of votes (`8`) or a share of all of them (`60%`, `2/3`). Meeting it is enough;
 behind `>` it must be exceeded, and a tie fails (`'> 50%'`).

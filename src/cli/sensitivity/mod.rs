@@ -18,13 +18,14 @@ use std::process::ExitCode;
 
 const EXAMPLES: &str = "\
 Examples:
-  folkmoot sensitivity morris.toml               sweep the experiment, then answer
-  folkmoot sensitivity output/morris             answer from a finished sweep; nothing is run
-  folkmoot sensitivity output/morris --metric drained_share --metric exits
-  folkmoot sensitivity partnership.toml          a scenario: what it hangs on that its author did not set
-  folkmoot sensitivity partnership.toml --all    and on what its author did set
-  folkmoot sensitivity partnership.toml --rules  which rule should we change first?
-  folkmoot sensitivity partnership.toml --rules --metric drained_share    the same, against theft
+  folkmoot new morris_partnership                               an experiment and partnership.toml
+  folkmoot sensitivity morris_partnership.toml --replicates 4   sweep, then analyse
+  folkmoot sensitivity output/morris_partnership                analyse a finished sweep
+  folkmoot sensitivity output/morris_partnership --metric drained_share --metric exits
+  folkmoot sensitivity partnership.toml                         which default values matter
+  folkmoot sensitivity partnership.toml --all --replicates 10   and which values in the file
+  folkmoot sensitivity partnership.toml --rules                 which rule to change first
+  folkmoot sensitivity partnership.toml --rules --metric drained_share   to reduce theft
 
 With --rules only rules change, one at a time: windows, quorums, majorities, seats that must object,
 limits, meetings, who may ask. The first --metric is the goal [default: decision_quality]. The six

@@ -24,12 +24,16 @@ use std::process::ExitCode;
 
 const EXAMPLES: &str = "\
 Examples:
-  folkmoot stress partnership.toml                     the holes, and the changes that help
-  folkmoot stress partnership.toml --no-changes        only the holes, in a fifth of the time
-  folkmoot stress partnership.toml --budget 50000      against somebody who has no more
-  folkmoot stress partnership.toml --goal standstill
-  folkmoot stress partnership.toml --set 'prices.insider={ sum = 60_000 }'
-  folkmoot stress partnership.toml --gate limits.toml
+  folkmoot new partnership
+  folkmoot stress partnership.toml --runs 1500   attacks, and the changes that help
+  folkmoot stress partnership.toml --runs 1500 --no-changes --goal standstill --out standstill
+  folkmoot stress partnership.toml --runs 1500 --no-changes --out capped \\
+      --budget 50000 --set 'prices.insider={ sum = 20_000 }'
+  folkmoot new limits
+  folkmoot stress partnership.toml --runs 1500 --gate limits.toml   exit code 4: a limit is broken
+
+`--runs 1500` gives a first look and can miss attacks. The default search is more thorough and takes
+several minutes.
 
 Goals, and when an attack has succeeded:
   money       more than `captured.drained_above` of all money is taken, or else a tenth

@@ -14,11 +14,13 @@ use std::process::ExitCode;
 
 const EXAMPLES: &str = "\
 Examples:
-  folkmoot summarize output/window_and_threshold
-  folkmoot summarize output/window_and_threshold --by window       over every value of the other levers
-  folkmoot summarize output/window_and_threshold --baseline 'window=72 hours' --baseline seats=2
-  folkmoot summarize output/partnership --metric all
-  folkmoot summarize DIR --worlds attention,context                tables of another program
+  folkmoot new window_and_threshold
+  folkmoot sweep window_and_threshold.toml --replicates 20 --out grid
+  folkmoot summarize grid
+  folkmoot summarize grid --by window      averaged over the other levers
+  folkmoot summarize grid --baseline 'window=72 hours' --baseline seats=2
+  folkmoot summarize grid --metric all
+  folkmoot summarize grid --worlds seats   treat an axis as uncertain, not as a lever
 
 It reads runs.csv (columns point, replicate, status, metrics) and points.csv (point, one column per axis);
 columns.csv, where it is there, says units, directions and which axes are worlds. So a merged folder, or

@@ -59,13 +59,15 @@ use std::process::ExitCode;
 
 const EXAMPLES: &str = "\
 Examples:
-  folkmoot new --experiment window.toml        an experiment to start from
-  folkmoot sweep window.toml --dry-run         points, runs, time and disk, before anything is run
+  folkmoot new partnership
+  folkmoot new --experiment window.toml   an experiment to start from
+  folkmoot sweep window.toml --dry-run    points, runs, time and disk; runs nothing
   folkmoot sweep window.toml
-  folkmoot sweep window.toml --resume          go on after an interruption, or after adding values
-  folkmoot sweep window.toml --replicates 500 --resume
-  folkmoot sweep window.toml --shard 0/4       a quarter of it, for a cluster; then
-  folkmoot merge output/window                 put the parts together
+  folkmoot sweep window.toml --resume     continue after an interruption or added values
+  folkmoot sweep window.toml --replicates 100 --resume
+  folkmoot sweep window.toml --shard 0/2 --out parts   one half, for a cluster
+  folkmoot sweep window.toml --shard 1/2 --out parts   the other half
+  folkmoot merge parts                    put the parts together
 
 An experiment names a scenario and axes: [levers], what designers choose, and [worlds], what
 nobody controls. An axis is a dotted path and a list of values (tables and lists too), a range
