@@ -1,0 +1,60 @@
+# Tests on Linux, macOS and Windows. A version tag or a manual start also builds a release binary for each, kept as an artifact of the run.
+name: CI
+
+on:
+  push:
+    branches: [main]
+    tags: ["v*"]
+  pull_request:
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+defaults:
+  run:
+    shell: bash
+
+jobs:
+  test:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-latest, macos-latest, windows-latest]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v5
+      - run: rustup update --no-self-update stable && rustup default stable
+      - run: cargo test --locked
+
+  release:
+    if: github.ref_type == 'tag' || github.event_name == 'workflow_dispatch'
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-latest, macos-latest, windows-latest]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v5
+      - run: rustup update --no-self-update stable && rustup default stable
+      - run: cargo install --path . --locked --root dist --no-track
+      - name: Run the main job in an empty folder
+        run: |
+          mkdir empty && cd empty
+          ../dist/bin/folkmoot new partnership
+          ../dist/bin/folkmoot run partnership.toml
+      # A tar archive keeps the executable bit, which an artifact alone loses.
+      - name: Archive the program with its manual pages and licences
+        run: |
+          dist/bin/folkmoot man --out dist/share/man/man1
+          cp README.md LICENSE-APACHE LICENSE-MIT dist
+          cp src/study/export/plot/font/LICENSE.txt dist/LICENSE-FONT
+          mv dist folkmoot
+          tar -czf folkmoot.tar.gz folkmoot
+      - uses: actions/upload-artifact@v4
+        with:
+          name: folkmoot-${{ runner.os }}-${{ runner.arch }}
+          path: folkmoot.tar.gz
+          if-no-files-found: error
