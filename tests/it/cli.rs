@@ -90,7 +90,7 @@ fn results(folder: &Path) -> BTreeMap<String, Vec<u8>> {
     while let Some(next) = folders.pop() {
         for entry in fs::read_dir(&next).expect("the folder is there") {
             let path = entry.expect("a readable entry").path();
-            let name = path.strip_prefix(folder).expect("it lies below").display().to_string();
+            let name = path.strip_prefix(folder).expect("it lies below").to_string_lossy().replace('\\', "/");
             if path.is_dir() {
                 folders.push(path);
             } else if name != "manifest.json" && name != "timing.csv" {
@@ -366,6 +366,7 @@ fn killed_at_any_moment_it_goes_on_to_the_same_bytes() {
 }
 
 #[test]
+#[cfg_attr(not(unix), ignore = "sends a Unix signal")]
 fn an_interruption_is_tidy_and_says_how_to_go_on() {
     let place = Place::new();
     for name in ["INT", "TERM"] {
@@ -431,6 +432,7 @@ fn temporary_files(place: &Place, folder: &str) -> Vec<String> {
 }
 
 #[test]
+#[cfg_attr(not(unix), ignore = "needs a POSIX shell")]
 fn a_full_disk_loses_no_whole_row_and_leaves_no_half_file() {
     let place = Place::new();
     let whole = place.whole(24);
@@ -452,6 +454,7 @@ fn a_full_disk_loses_no_whole_row_and_leaves_no_half_file() {
 
 #[cfg(feature = "plots")]
 #[test]
+#[cfg_attr(not(unix), ignore = "needs a POSIX shell")]
 fn a_disk_that_is_full_at_the_end_costs_no_run() {
     let place = Place::new();
     // With few reporting dates the picture is the largest file.

@@ -103,6 +103,7 @@ fn parts_of_another_version_are_not_merged() {
 }
 
 #[test]
+#[cfg_attr(not(unix), ignore = "needs a POSIX shell")]
 fn slurm_scripts_run_the_parts_and_the_merge_by_themselves() {
     let place = place();
     let written = place.folkmoot(&["sweep", "what.toml", "--slurm", "3", "--threads", "2", "--out", "out dir", "--seed", "9"]);
@@ -144,6 +145,7 @@ fn slurm_scripts_run_the_parts_and_the_merge_by_themselves() {
 }
 
 #[test]
+#[cfg_attr(not(unix), ignore = "needs a POSIX shell")]
 fn a_part_with_failed_runs_counts_as_done_for_slurm() {
     let place = place();
     place.folkmoot(&["sweep", "what.toml", "--slurm", "1", "--time-limit", "0.000000001"]);

@@ -293,6 +293,7 @@ fn begun(out: &str, args: &[&str]) -> Child {
 }
 
 #[test]
+#[cfg_attr(not(unix), ignore = "sends a Unix signal")]
 fn a_comparison_that_is_interrupted_or_killed_goes_on_to_the_same_words() {
     let place = tempfile::tempdir().expect("a folder can be made");
     let [one, other] = ["one", "other"].map(|name| place.path().join(name).display().to_string());
@@ -330,6 +331,7 @@ fn a_comparison_that_is_interrupted_or_killed_goes_on_to_the_same_words() {
 }
 
 #[test]
+#[cfg_attr(not(unix), ignore = "sends a Unix signal")]
 fn an_interrupted_comparison_without_a_folder_says_that_nothing_is_kept() {
     let mut command = Command::new(env!("CARGO_BIN_EXE_folkmoot"));
     command.args(["compare", PARTNERSHIP, "--with", ONE_DAY, "--replicates", "1000000"]);

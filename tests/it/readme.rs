@@ -57,7 +57,8 @@ fn rules() -> String {
     files.sort();
     let row = |path: &PathBuf| {
         let scenario = Scenario::load(path).unwrap_or_else(|problems| panic!("{problems}"));
-        format!("| [`{}`](../../{}) | {} |\n", scenario.name, path.display(), folkmoot::story::rules(&scenario).join(" "))
+        let path = path.to_string_lossy().replace('\\', "/");
+        format!("| [`{}`](../../{path}) | {} |\n", scenario.name, folkmoot::story::rules(&scenario).join(" "))
     };
     format!("| file | its rule |\n|---|---|\n{}", files.iter().map(row).collect::<String>())
 }
@@ -223,7 +224,8 @@ fn discover() -> String {
 /// Every experiment of a folder with its question.
 fn experiments(folder: &str) -> String {
     let entries = fs::read_dir(folder).expect("there are experiments").map(|entry| entry.expect("readable").path());
-    let mut paths: Vec<String> = entries.filter(|path| path.is_file()).map(|path| path.display().to_string()).collect();
+    let mut paths: Vec<String> =
+        entries.filter(|path| path.is_file()).map(|path| path.to_string_lossy().replace('\\', "/")).collect();
     paths.sort();
     let rows = paths.iter().map(|path| {
         let plan = Plan::load(Path::new(path), Instead::default()).unwrap_or_else(|problems| panic!("{problems}"));

@@ -66,6 +66,7 @@ fn with_short_files(place: &Place, blocks: u32) -> Output {
 }
 
 #[test]
+#[cfg_attr(not(unix), ignore = "needs a POSIX shell")]
 fn a_full_disk_costs_a_sweep_no_whole_row() {
     let place = place();
     let whole = swept(&place, "whole");

@@ -47,7 +47,9 @@ fn said_in_folder(text: &str, table: Option<&str>, sets: &[(&str, &str)]) -> Res
         fs::write(folder.path().join("members.csv"), table).expect("the table can be written");
     }
     let sets: Vec<(String, String)> = sets.iter().map(|(path, value)| ((*path).to_owned(), (*value).to_owned())).collect();
-    let plain = |problems: Problems| problems.render(false).replace(&format!("{}/", folder.path().display()), "");
+    let plain = |problems: Problems| {
+        problems.render(false).replace(&format!("{}{}", folder.path().display(), std::path::MAIN_SEPARATOR), "")
+    };
     let loaded = Scenario::load_with(&path, &sets).map_err(plain)?;
     Ok((loaded.0, plain(Problems(loaded.1))))
 }

@@ -261,6 +261,7 @@ fn where_values_are_missing_the_answer_says_how_much_is_left() {
 }
 
 #[test]
+#[cfg_attr(not(unix), ignore = "sends a Unix signal")]
 fn folders_that_hold_no_finished_sweep_are_refused() {
     let place = place(&three("{ morris = { walks = 4 } }"));
     fs::create_dir(place.path("empty")).expect("a folder can be made");

@@ -187,6 +187,7 @@ fn parts_of_many_rows_put_together_are_the_whole() {
 }
 
 #[test]
+#[cfg_attr(not(unix), ignore = "sends a Unix signal")]
 fn an_interrupted_sweep_says_how_to_go_on() {
     let place = four();
     let mut child = place.spawn(&["sweep", "what.toml", "--replicates", "1000000", "--out", "stopped"]);

@@ -105,6 +105,7 @@ fn asked() -> Range<u64> {
 }
 
 #[test]
+#[cfg_attr(not(target_os = "linux"), ignore = "needs `ulimit -v`")]
 fn whatever_is_fed_in_is_answered_or_refused_with_a_way_out() {
     let place = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join("fuzz");
     let material = Material::gather(PROGRAM, &place.join("made"));
@@ -139,6 +140,7 @@ fn whatever_is_fed_in_is_answered_or_refused_with_a_way_out() {
 }
 
 #[test]
+#[cfg_attr(not(target_os = "linux"), ignore = "needs `ulimit -v`")]
 fn a_fault_is_seen() {
     for (script, seen) in [
         ("exit 0", None),
