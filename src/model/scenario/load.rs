@@ -3,7 +3,7 @@
 use super::document::Document;
 use super::file::{AdversaryFile, ScenarioFile};
 use super::problem::{Problem, Problems, Severity};
-use super::{Scenario, plain, read, resolve, set, table, write};
+use super::{Scenario, plain, read, resolve, retired, set, table, write};
 use serde::Deserialize;
 use std::io::{Error, ErrorKind};
 use std::path::Path;
@@ -34,8 +34,10 @@ pub fn parse(
     sets: &[(String, String)],
     results: &Tables,
 ) -> Result<(Scenario, Vec<Problem>), Problems> {
-    let document = edited(shown, text, sets)?;
+    let mut document = edited(shown, text, sets)?;
+    let retired = retired::remove(&mut document);
     let (mut file, mut problems) = read::read(&document)?;
+    problems.extend(retired);
     problems.extend(plain::doubtful(&document));
     problems.extend(tables(folder, &document, &mut file));
     // With a rule that an edit took out there is nothing to compare; one that never was there is a slip.

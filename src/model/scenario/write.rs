@@ -6,7 +6,16 @@ use toml_edit::{Array, ArrayOfTables, DocumentMut, InlineTable, Item, Table, Val
 
 /// The whole scenario with every default written out.
 pub fn write(file: &ScenarioFile) -> String {
-    let mut document: DocumentMut = toml_edit::ser::to_document(file).expect("every field has a form in the file format");
+    laid_out(inline(file))
+}
+
+/// The scenario as a document whose tables are all inline.
+pub fn inline(file: &ScenarioFile) -> DocumentMut {
+    toml_edit::ser::to_document(file).expect("every field has a form in the file format")
+}
+
+/// The text of an [`inline`] document, with a header for each group, body, cell and stage.
+pub fn laid_out(mut document: DocumentMut) -> String {
     for section in ["people", "bodies", "proposals"] {
         spread(&mut document, section, |_| {});
     }

@@ -1,6 +1,7 @@
 //! What makes two results the same thing: hashes of content, never of paths, positions or dates.
 
 use super::MODEL_VERSION;
+use folkmoot_model::scenario::identifying_text;
 use sha2::{Digest, Sha256};
 use std::fs::File;
 use std::io::{self, BufReader};
@@ -32,8 +33,9 @@ pub struct Identity {
 
 impl Identity {
     /// Identity of a resolved scenario. The seed counts; the number of replicates does not, because more of them add rows and
-    /// change none.
+    /// change none. Nor does a key that was added to the file format later, while it has its default.
     pub fn of(resolved: &str) -> Identity {
+        let resolved = &identifying_text(resolved);
         let scenario = sha256(plainly(resolved).unwrap_or_else(|| parsed(resolved)).as_bytes());
         Identity { point: scenario[..12].to_owned(), scenario }
     }
@@ -65,7 +67,12 @@ fn parsed(resolved: &str) -> String {
 
 /// Identity of one run: 16 hexadecimal digits of point, replicate and model version.
 pub fn run_id(point: &str, replicate: u64) -> String {
-    seal(&format!("{point} {replicate} {MODEL_VERSION}"))
+    run_id_in(MODEL_VERSION, point, replicate)
+}
+
+/// The id that a run has under the given model version.
+pub(crate) fn run_id_in(model_version: &str, point: &str, replicate: u64) -> String {
+    seal(&format!("{point} {replicate} {model_version}"))
 }
 
 /// 16 hexadecimal digits that stand beside a line which is kept for later: one that was torn or changed no longer fits them.

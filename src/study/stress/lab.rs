@@ -11,7 +11,7 @@ use crate::folder::Checkpoint;
 use crate::runs::{Pool, said};
 use folkmoot_base::dice::Key;
 use folkmoot_model::engine::Simulation;
-use folkmoot_model::scenario::{NONE, Scenario, Template};
+use folkmoot_model::scenario::{NONE, Scenario, Template, identifying_text};
 use rayon::prelude::*;
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -78,7 +78,7 @@ impl<'a> Lab<'a> {
         replicates: Range<u64>,
     ) -> Result<Vec<Vec<Episode>>, Halt> {
         let texts: Vec<String> = plans.iter().map(|plan| text_of(*plan)).collect();
-        let Key(key) = Key::of(&format!("{}{goal:?}{texts:?}{replicates:?}", rules.resolved));
+        let Key(key) = Key::of(&format!("{}{goal:?}{texts:?}{replicates:?}", identifying_text(&rules.resolved)));
         let entry = if let Some(episodes) = self.earlier.remove(&key) {
             (key, episodes)
         } else {
