@@ -1,5 +1,6 @@
 //! What every verb that runs things needs: threads, what to do about results, interruptions.
 
+use super::plots::{self, PlotsArgs};
 use super::{Failure, talk};
 use crate::error::Error;
 use crate::experiment::How;
@@ -55,6 +56,8 @@ pub struct FolderArgs {
     /// How values at reporting dates are kept
     #[arg(long, value_enum, default_value_t)]
     series: SeriesArg,
+    #[command(flatten)]
+    pub plots: PlotsArgs,
     /// Go on with the results in the folder
     #[arg(long, conflicts_with = "force")]
     pub resume: bool,
@@ -75,7 +78,14 @@ impl FolderArgs {
             FormatArg::Csv => Format::Csv,
             FormatArg::Parquet => Format::Parquet,
         };
-        How { threads: threads(None), format, raw: self.series == SeriesArg::Raw, mode, ..How::plainly(command, out) }
+        How {
+            threads: threads(None),
+            format,
+            raw: self.series == SeriesArg::Raw,
+            mode,
+            plots: plots::chosen(),
+            ..How::plainly(command, out)
+        }
     }
 }
 

@@ -20,7 +20,9 @@ pub struct Failure {
 impl Failure {
     /// The request makes no sense as it stands.
     pub fn wrong(place: &str, found: &str, expected: &str, hint: &str) -> Failure {
-        let text = message(&format!("error: expected {expected}, found {found}\n  --> {place}\nhint: {hint}"));
+        // Line by line, so that a long value is shortened and the hint after it is not.
+        let lines = [format!("error: expected {expected}, found {found}"), format!("  --> {place}"), format!("hint: {hint}")];
+        let text = lines.map(|line| message(&line)).join("\n");
         Failure { code: WRONG_REQUEST, text, json: parts(place, found, expected, hint) }
     }
 

@@ -23,6 +23,7 @@ mod misread;
 mod new;
 mod output;
 mod plot;
+mod plots;
 pub mod power;
 mod progress;
 mod replay;
@@ -46,6 +47,7 @@ mod verify;
 mod words;
 
 use crate::folder::{BUILD, Build};
+use crate::runs::MODEL_VERSION;
 use clap::error::ErrorKind;
 use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 use failure::Failure;
@@ -53,6 +55,7 @@ use output::Output;
 use std::ffi::OsString;
 use std::path::Path;
 use std::process::ExitCode;
+use std::sync::LazyLock;
 
 const EXAMPLES: &str = "\
 Start here:
@@ -150,9 +153,19 @@ pub fn main() -> ExitCode {
 
 /// The verb of the command line, and whether it was given `--json`, which not all of them have.
 fn read() -> Result<(Verb, bool), clap::Error> {
-    let line = CommandLine::command().try_get_matches()?;
+    let line = CommandLine::command().version(version()).try_get_matches()?;
+    line.subcommand().into_iter().for_each(|(_, args)| plots::choose(args));
     let json = line.subcommand().is_some_and(|(_, args)| matches!(args.try_get_one::<bool>("json"), Ok(Some(true))));
     Ok((CommandLine::from_arg_matches(&line)?.verb, json))
+}
+
+/// What `--version` prints after the program's name.
+fn version() -> &'static str {
+    static TEXT: LazyLock<String> = LazyLock::new(|| {
+        let commit = BUILD.get().map_or("unknown", |build| build.commit);
+        format!("{} (model version {MODEL_VERSION}, commit {commit})", env!("CARGO_PKG_VERSION"))
+    });
+    &TEXT
 }
 
 /// The arguments of a verb that is asked of a folder with these options, and with what it does unless it is told otherwise.

@@ -4,8 +4,8 @@
 //!   Output::of(args.json, || words, || object).file("table.csv", bytes).picture("stem", picture).deliver(folder, folder)
 //! ```
 
-use super::{Failure, results, talk};
-use crate::export::Picture;
+use super::{Failure, plots, results, talk};
+use crate::export::{Picture, Plots};
 use crate::folder::leave;
 use serde::Serialize;
 use std::path::Path;
@@ -37,7 +37,7 @@ impl<'a> Output<'a> {
         self
     }
 
-    /// The same with `plots/STEM.svg` and `.png`, if this build draws.
+    /// The same with `plots/STEM.svg` and `.png`, as far as `--plots` asks for them.
     pub fn picture(mut self, stem: &str, picture: Picture<'a>) -> Self {
         self.pictures.extend(cfg!(feature = "plots").then(|| (format!("plots/{stem}"), picture)));
         self
@@ -45,7 +45,12 @@ impl<'a> Output<'a> {
 
     /// Draws the pictures, and gives all files by their names in a folder.
     pub fn draw(&mut self) -> &[(String, Vec<u8>)] {
-        self.files.extend(self.pictures.drain(..).flat_map(|(stem, picture)| results::picture(&stem, picture.draw())));
+        let files = |(stem, picture): (String, Picture)| match plots::chosen() {
+            // An empty file removes the one from an earlier run.
+            Plots::None => ["svg", "png"].map(|extension| (format!("{stem}.{extension}"), Vec::new())).to_vec(),
+            Plots::Svg | Plots::All => results::picture(&stem, picture.draw()),
+        };
+        self.files.extend(self.pictures.drain(..).flat_map(files));
         &self.files
     }
 

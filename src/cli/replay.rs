@@ -26,7 +26,8 @@ RUN_ID is the first cell of a row of runs.csv; its first digits are enough where
 them. Without DIR the run is looked for in this folder if it holds results, else in every folder below
 output/. Scenario, seed and axes come from the copies in the folder. The run comes out as its row
 says, byte for byte; if it does not, the first column that differs is told and the exit code is 1.
-A run that failed says why, and with --trace is told up to there.
+A run that failed says why, and with --trace is told up to there. A run of another model version is
+replayed only if this build gives the same values.
 
 With --json: {run_id, folder, point, replicate, status, note, axes: {path: value},
   metrics: {id: value or null}, same: true|false}; with --trace one object a line and event, as
@@ -61,6 +62,15 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     conducting::begin();
     let names = header(&origin)?;
     let mut again = Again::new(&origin, &names, &STOP);
+    if !origin.same_version() {
+        match again.check(&row) {
+            Some(Agreement::Same) => {}
+            Some(_) => return Err(origin.manifest.model_mismatch(&folder, "replay this run").into()),
+            None => return Ok(ExitCode::from(130)),
+        }
+        let model = origin.manifest.describe_model();
+        talk::say(&format!("note: this run is a result of {model}; the model of this build gives the same values"));
+    }
     let (place, replicate) = again.place(&row).ok_or_else(|| {
         let found = format!("a row of no point of its experiment (line {})", row.line);
         Failure::wrong(&folder.display().to_string(), &found, "a run of the folder", "`folkmoot verify` says what was changed")
@@ -164,10 +174,6 @@ fn in_words(args: &Args, origin: &Origin, row: &RowCheck, made: &Run, found: &Ag
             format!("\nIt came out otherwise than {line} says: column {column}: expected `{expected}`, found `{found}`\n")
         }
     };
-    if !origin.same_version() {
-        text +=
-            &format!("Version {} of the model wrote it: results of two versions may differ.\n", origin.manifest.model_version);
-    }
     let story = Line::of("replay").words([id]).words(args.folder.as_ref().map(|folder| folder.display())).flag("--trace", true);
     text + &format!("Its story: {}\n", story.0)
 }

@@ -1,10 +1,10 @@
 //! What verbs that read result folders have in common: which metrics are meant, which axes, and where results of theirs go.
 
 use super::figures::once;
-use super::{Failure, talk};
+use super::{Failure, plots, talk};
 use crate::error::Error;
-use crate::export::Drawing;
-use crate::folder::{Delivery, leave, refuse_old, refuse_results};
+use crate::export::{Drawing, Plots};
+use crate::folder::{Delivery, Manifest, State, leave, refuse_old, refuse_results};
 use crate::metrics::Better;
 use crate::plan::REPORTED;
 use crate::scenario::nearest_or_all;
@@ -71,6 +71,10 @@ pub fn axes(tables: &Tables, place: &str, asked: &[String]) -> Result<Vec<usize>
 /// As [`Tables::open`].
 pub fn open(folder: &Path, worlds: &[String]) -> Result<Tables, Failure> {
     let tables = Tables::open(folder, worlds)?;
+    if let Some(manifest) = Manifest::read(folder)?.filter(|manifest| manifest.status != State::Complete) {
+        let (model, read, asked) = (manifest.describe_model(), tables.n_rows(), manifest.asked());
+        talk::say(&format!("warning: only {read} of {asked} runs are used; this build cannot finish results of {model}"));
+    }
     warn_of_changed(folder, &tables);
     Ok(tables)
 }
@@ -150,11 +154,12 @@ pub fn say_aside(paths: &[PathBuf]) {
     }
 }
 
-/// A picture as files, SVG and PNG. No answer waits for it: why it cannot be drawn is only said.
+/// A picture as files: SVG, and PNG unless `--plots svg` is given. No answer waits for it: why it cannot be drawn is only said.
 pub fn picture(stem: &str, drawn: Result<Drawing, Error>) -> Vec<(String, Vec<u8>)> {
     let files = drawn.and_then(|drawing| {
-        let dots = drawing.png()?;
-        Ok(vec![(format!("{stem}.svg"), drawing.svg()), (format!("{stem}.png"), dots)])
+        // An empty file removes the one from an earlier run.
+        let png = if plots::chosen() == Plots::All { drawing.png()? } else { Vec::new() };
+        Ok(vec![(format!("{stem}.svg"), drawing.svg()), (format!("{stem}.png"), png)])
     });
     files.unwrap_or_else(|error| {
         talk::say(&Failure::from(error).as_warning());

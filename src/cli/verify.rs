@@ -2,7 +2,7 @@
 
 use super::conducting::{self, STOP};
 use super::progress::replay;
-use super::{Failure, Output};
+use super::{Failure, Output, WRONG_REQUEST};
 use crate::experiment::origin::Origin;
 use crate::experiment::verify::{Difference, Files, Verification, VerifyRequest, verify};
 use crate::runs::MODEL_VERSION;
@@ -23,14 +23,18 @@ Examples:
 Rows are chosen by the seed and made again from the copies of experiment and scenario in the folder,
 which may have come from another machine. Each has to come out byte for byte as it stands in
 runs.csv; of one that does not, the first column that differs is told. All other files are checked
-against the hash in manifest.json. Where another version of the model wrote the folder, results may
-differ, and that is said. A row whose run ran out of time (`--time-limit`) is not compared.
+against the hash in manifest.json. A row whose run ran out of time (`--time-limit`) is not compared.
 
-With --json: {folder, name, status, model_version, this_version, files: \"same\"|\"changed\"|\"unfinished\",
-  rows, sampled, left_out, differing: [{run_id, line, column, found, expected, replay}]},
+If another model version wrote the folder, its files are still checked. Its rows pass if this build
+gives the same values; otherwise only the build that wrote them can check them, and it is named.
+
+With --json: {folder, name, status, model_version, this_version, commit, same_model,
+  files: \"same\"|\"changed\"|\"unfinished\", rows, sampled, left_out,
+  differing: [{run_id, line, column, found, expected, replay}]},
 or {error: {place, found, expected, hint}}.
 
-Exit codes: 0 all is as it was made, 1 it is not, 2 the request was wrong, 130 interrupted.";
+Exit codes: 0 all is as it was made, 1 it is not, 2 the request was wrong or the rows need another
+model version, 130 interrupted.";
 
 /// Make rows of a result folder again and compare them byte for byte
 #[derive(clap::Args)]
@@ -67,8 +71,12 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let request = VerifyRequest { origin: &origin, sample: args.sample, seed: args.seed, threads };
     let verdict = verify(&request, &STOP)?.ok_or_else(conducting::gone)?;
     Output::of(args.json, || in_words(&origin, &verdict, args.seed), || as_json(&origin, &verdict)).print()?;
-    let good = verdict.files != Files::Changed && verdict.differing.is_empty();
-    Ok(ExitCode::from(if good { 0 } else { 1 }))
+    Ok(match (verdict.files, verdict.differing.is_empty()) {
+        (Files::Changed, _) => ExitCode::FAILURE,
+        (_, true) => ExitCode::SUCCESS,
+        (_, false) if origin.same_version() => ExitCode::FAILURE,
+        (_, false) => ExitCode::from(WRONG_REQUEST),
+    })
 }
 
 fn as_json(origin: &Origin, verdict: &Verification) -> Value {
@@ -89,6 +97,8 @@ fn as_json(origin: &Origin, verdict: &Verification) -> Value {
         "status": origin.manifest.status.word(),
         "model_version": origin.manifest.model_version,
         "this_version": MODEL_VERSION,
+        "commit": origin.manifest.commit,
+        "same_model": origin.same_version(),
         "files": files,
         "rows": rows,
         "sampled": sampled,
@@ -101,19 +111,24 @@ fn in_words(origin: &Origin, verdict: &Verification, seed: u64) -> String {
     let manifest = &origin.manifest;
     let mut text = format!("{}: `{}`, {}\n", origin.folder.display(), manifest.name, manifest.status.word());
     if !origin.same_version() {
-        text += &format!(
-            "version  {} wrote it and this is {MODEL_VERSION}: results of two versions may differ, values are compared\n",
-            manifest.model_version
-        );
+        text += &format!("version  written by {}; this build has model version {MODEL_VERSION}\n", manifest.describe_model());
     }
     text += match verdict.files {
         Files::Same => "files    as they were written\n",
         Files::Changed => "files    CHANGED since they were written: they do not have the hash in manifest.json\n",
         Files::Unfinished => "files    not all there yet: only rows can be checked\n",
     };
+    if !origin.same_version() && !verdict.differing.is_empty() {
+        let build = manifest.describe_build();
+        return text
+            + &format!(
+                "rows     cannot be checked, because the two models give different values\n\nTo check the rows, use {build}.\n"
+            );
+    }
     let compared = verdict.sampled - verdict.left_out;
     let outcome = match verdict.differing.len() {
-        0 => "the same bytes".to_owned(),
+        0 if origin.same_version() => "the same bytes".to_owned(),
+        0 => "the same values".to_owned(),
         n => format!("{n} DIFFER"),
     };
     text += &format!("rows     {compared} of {} made again (seed {seed}): {outcome}\n", verdict.rows);

@@ -4,6 +4,7 @@
 use expect_test::{Expect, expect};
 use folkmoot::dice::{Dice, Key, Purpose};
 use folkmoot::experiment::{Conclusion, How, Progress, RunRequest, conduct};
+use folkmoot::export::Plots;
 use folkmoot::folder::Mode;
 use folkmoot::metrics::{self, Columns};
 use folkmoot::runs::Order;
@@ -17,17 +18,26 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 use tempfile::TempDir;
 
-/// A folder to work in, with a small scenario in it.
-pub struct Place(TempDir);
+/// A folder to work in, with a small scenario in it, and the value of `--plots` for commands that give none.
+pub struct Place(TempDir, &'static str);
+
+/// The subcommands that have `--plots`.
+const WITH_PLOTS: [&str; 7] = ["compare", "discover", "merge", "run", "sensitivity", "stress", "sweep"];
 
 impl Place {
+    /// Its commands write SVG but no PNG: rasterising takes longer than everything else that a small run does.
     pub fn new() -> Place {
-        let place = Place(tempfile::tempdir().expect("a folder can be made"));
+        let place = Place(tempfile::tempdir().expect("a folder can be made"), "svg");
         let shipped = include_str!("../../scenarios/partnership.toml");
         let short = shipped.replace("\"2 years\"", "\"90 days\"").replace("replicates   = 200", "replicates   = 24");
         assert!(short.contains("90 days") && short.contains("= 24"), "the shipped scenario has other values now");
         fs::write(place.path("small.toml"), short).expect("the file can be written");
         place
+    }
+
+    /// The same place with another value of `--plots`.
+    pub fn with_plots(self, plots: &'static str) -> Place {
+        Place(self.0, plots)
     }
 
     pub fn path(&self, name: &str) -> PathBuf {
@@ -36,7 +46,12 @@ impl Place {
 
     fn command(&self, args: &[&str]) -> Command {
         let mut command = Command::new(env!("CARGO_BIN_EXE_folkmoot"));
-        command.args(args).current_dir(self.0.path()).env_remove("NO_COLOR");
+        let (subcommand, options) = args.split_at(args.len().min(1));
+        command.args(subcommand);
+        if self.1 != "all" && subcommand.iter().any(|name| WITH_PLOTS.contains(name)) && !options.contains(&"--plots") {
+            command.args(["--plots", self.1]);
+        }
+        command.args(options).current_dir(self.0.path()).env_remove("NO_COLOR");
         command.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::piped());
         command
     }
@@ -133,7 +148,7 @@ pub fn signal(name: &str, child: &Child) {
 
 #[test]
 fn a_run_leaves_a_folder_with_nothing_half_done_in_it() {
-    let place = Place::new();
+    let place = Place::new().with_plots("all");
     let done = place.folkmoot(&["run", "small.toml"]);
     assert_eq!((code(&done), stderr(&done).as_str()), (0, "results: output/small\n"));
     let text = stdout(&done);
@@ -290,7 +305,7 @@ fn conduct_until(place: &Place, out: &str, order: Order, replicates: u64, rows: 
     let scenario = Scenario::load(place.path("small.toml")).unwrap_or_else(|problems| panic!("{problems}"));
     let (stop, out) = (AtomicBool::new(false), place.path(out));
     let command = format!("folkmoot run small.toml --seed 7 --replicates {replicates}");
-    let how = How { threads: 3, order, mode: Mode::Resume, ..How::plainly(&command, &out) };
+    let how = How { threads: 3, order, mode: Mode::Resume, plots: Plots::Svg, ..How::plainly(&command, &out) };
     let request = RunRequest { scenario: &scenario, replicates, how };
     let mut seen = 0;
     let ended = conduct(&request, &stop, &mut |progress| {
@@ -456,7 +471,7 @@ fn a_full_disk_loses_no_whole_row_and_leaves_no_half_file() {
 #[test]
 #[cfg_attr(not(unix), ignore = "needs a POSIX shell")]
 fn a_disk_that_is_full_at_the_end_costs_no_run() {
-    let place = Place::new();
+    let place = Place::new().with_plots("all");
     // With few reporting dates the picture is the largest file.
     let small = fs::read_to_string(place.path("small.toml")).expect("it is there");
     fs::write(place.path("small.toml"), small.replace("\"7 days\"\nreplicates", "\"45 days\"\nreplicates"))

@@ -89,17 +89,23 @@ fn all_missing_parts_are_named() {
 }
 
 #[test]
-fn parts_of_another_version_are_not_merged() {
+fn shards_merge_across_commits_but_not_across_models() {
     let place = place();
     for number in ["0/2", "1/2"] {
         place.folkmoot(&["sweep", "what.toml", "--out", "parts", "--shard", number]);
-        let path = place.path(&format!("parts/shards/{}/manifest.json", number.replace('/', "-of-")));
-        let ours = format!("\"model_version\": \"{}\"", env!("CARGO_PKG_VERSION"));
-        let text = fs::read_to_string(&path).expect("there is a manifest");
-        fs::write(&path, text.replace(&ours, "\"model_version\": \"0.0.1\"")).expect("it can be written");
     }
-    let merged = place.folkmoot(&["merge", "parts"]);
-    assert!(code(&merged) == 2 && stderr(&merged).contains("found parts of model version 0.0.1\n"), "{}", stderr(&merged));
+    let written = place.manifest("parts/shards/1-of-2");
+    for (key, value, exit, said) in [
+        ("model_version", "0.0.1", 2, "found a shard of model version 0.0.1 (commit "),
+        ("commit", "1af6806ab20c", 2, "found a shard of an earlier model (commit 1af6806"),
+        ("commit", "0123456789ab", 0, "the same model version but different commits"),
+    ] {
+        let mut manifest = written.clone();
+        manifest[key] = value.into();
+        fs::write(place.path("parts/shards/1-of-2/manifest.json"), manifest.to_string()).expect("it can be written");
+        let merged = place.folkmoot(&["merge", "parts"]);
+        assert!(code(&merged) == exit && stderr(&merged).contains(said), "{value}: {}", stderr(&merged));
+    }
 }
 
 #[test]

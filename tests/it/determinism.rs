@@ -6,6 +6,7 @@ use folkmoot::metrics::{Column, Columns, Record};
 use folkmoot::scenario::Scenario;
 use sha2::{Digest, Sha256};
 use std::fmt::Write;
+use std::sync::LazyLock;
 
 /// A hash of everything that happened in one replicate: every event, the course after every tick, every published metric. A new metric
 /// moves no hash, so that it cannot hide a run that has changed.
@@ -65,23 +66,28 @@ fn shipped_with(sets: &[(&str, &str)]) -> impl Iterator<Item = (String, Scenario
     })
 }
 
-/// Hashes of replicates 0, 1 and 2 of every shipped scenario. A change belongs in a commit of its own, with the reason; `UPDATE_EXPECT=1`
-/// writes the file anew.
-#[test]
-fn golden_hashes_hold() {
-    let lines = shipped().map(|(path, scenario)| format!("{path} {}\n", in_turn(&scenario, 0..3).join(" ")));
-    expect_test::expect_file!["../golden.txt"].assert_eq(&lines.collect::<String>());
-}
+/// A line for every shipped scenario: its path and the hashes of replicates 0, 1 and 2.
+pub static GOLDEN: LazyLock<String> =
+    LazyLock::new(|| shipped().map(|(path, scenario)| format!("{path} {}\n", in_turn(&scenario, 0..3).join(" "))).collect());
 
-/// Nobody looks more closely, suspects, tells, errs together or reacts: the hashes of replicate 0 are those of the engine before it knew
-/// how to, so that every closed form of then holds.
-#[test]
-fn neutral_people_are_as_if_nobody_had_thought_of_them() {
+/// The same for replicate 0 with vigilance switched off: nobody looks more closely, suspects, tells, errs together or reacts.
+pub static GOLDEN_NEUTRAL: LazyLock<String> = LazyLock::new(|| {
     let neutral = [("materiality", "1"), ("suspicion", "0"), ("candour", "0"), ("shared_error", "0"), ("reaction", "0")];
     let sets = neutral.map(|(key, value)| (format!("vigilance.{key}"), value));
     let sets = sets.each_ref().map(|(path, value)| (path.as_str(), *value));
-    let lines = shipped_with(&sets).map(|(path, scenario)| format!("{path} {}\n", in_turn(&scenario, 0..1).join(" ")));
-    expect_test::expect_file!["../golden_neutral.txt"].assert_eq(&lines.collect::<String>());
+    shipped_with(&sets).map(|(path, scenario)| format!("{path} {}\n", in_turn(&scenario, 0..1).join(" "))).collect()
+});
+
+/// A change belongs in a commit of its own, with the reason; `UPDATE_EXPECT=1` writes the file anew.
+#[test]
+fn golden_hashes_hold() {
+    expect_test::expect_file!["../golden.txt"].assert_eq(&GOLDEN);
+}
+
+/// The closed forms that the oracles use assume neutral people, so their runs are held separately.
+#[test]
+fn neutral_people_are_as_if_nobody_had_thought_of_them() {
+    expect_test::expect_file!["../golden_neutral.txt"].assert_eq(&GOLDEN_NEUTRAL);
 }
 
 /// A buffer that carries anything from one run into the next shows here: which replicates a thread has lived before depends on how many

@@ -51,7 +51,7 @@ fn one_run_of_each_setting_is_told_without_marks_or_intervals() {
 fn a_sample_shows_ten_rows_and_says_where_the_others_are() {
     let sample =
         format!("[levers]\ndesign = {{ latin_hypercube = {{ samples = 70 }} }}\n\"{CONTEXT}\" = {{ uniform = [0.1, 0.9] }}\n");
-    let place = place("replicates = 1", &sample);
+    let place = place("replicates = 1", &sample).with_plots("all");
     let text = told(&place);
     assert!(text.contains("\nand 60 more settings in summary.csv\n") && text.lines().count() < 25, "{text}");
     let points = fs::read_to_string(place.path("output/what/points.csv")).expect("there are points");

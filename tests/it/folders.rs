@@ -301,7 +301,7 @@ fn what_may_not_be_written_into_still_answers() {
 
 #[test]
 fn two_stages_and_two_pairs_have_pictures_of_their_own() {
-    let place = Place::new();
+    let place = Place::new().with_plots("all");
     let text = "schema = 1\nquestion = \"?\"\nhorizon = \"30 days\"\nreplicates = 2\nseed = 7\n\
         [people.members]\narchetype = \"domain_expert\"\ncount = 8\nseats = [\"team\"]\n\
         tokens = { lognormal = { median = 10, sigma = 1 } }\n[bodies.team]\nkind = \"council\"\n";

@@ -199,3 +199,27 @@ fn what_is_not_there_is_refused() {
         stderr(&unknown)
     );
 }
+
+#[cfg(feature = "plots")]
+#[test]
+fn the_plots_option_chooses_the_files_and_changes_no_table() {
+    let place = Place::new().with_plots("all");
+    let run = ["run", "small.toml", "--resume", "--out", "out"];
+    let compare = ["compare", "small.toml", "--with", "two:people.core.count=5", "--force", "--out", "pair"];
+    for (command, out) in [(&run[..], "out"), (&compare[..], "pair")] {
+        // Later commands add replicates to the same folder, so a plot that stayed behind would be stale.
+        for (replicates, plots, extensions) in [("2", None, "png svg"), ("3", Some("svg"), "svg"), ("4", Some("none"), "")] {
+            let plots: Vec<&str> = plots.into_iter().flat_map(|plots| ["--plots", plots]).collect();
+            let done = place.folkmoot(&[command, &["--replicates", replicates], &plots].concat());
+            assert_eq!(code(&done), 0, "{}", stderr(&done));
+            let files = place.results(out).into_keys();
+            let found: std::collections::BTreeSet<String> =
+                files.filter(|name| name.starts_with("plots")).map(|name| name[name.len() - 3..].to_owned()).collect();
+            assert_eq!(Vec::from_iter(found).join(" "), extensions, "{out} {plots:?}");
+        }
+    }
+    place.folkmoot(&["run", "small.toml", "--replicates", "4", "--plots", "svg", "--out", "drawn"]);
+    let mut drawn = place.results("drawn");
+    drawn.retain(|name, _| !name.starts_with("plots"));
+    crate::cli::assert_same(&place.results("out"), &drawn);
+}

@@ -133,7 +133,20 @@ fn a_cell_that_somebody_changed_is_pointed_at() {
     let keys: Vec<&str> = object.as_object().expect("an object").keys().map(String::as_str).collect();
     assert_eq!(
         keys,
-        ["differing", "files", "folder", "left_out", "model_version", "name", "rows", "sampled", "status", "this_version"]
+        [
+            "commit",
+            "differing",
+            "files",
+            "folder",
+            "left_out",
+            "model_version",
+            "name",
+            "rows",
+            "same_model",
+            "sampled",
+            "status",
+            "this_version"
+        ]
     );
     assert_eq!((&object["differing"][0]["line"], &object["differing"][0]["column"]), (&4.into(), &"participation".into()));
     let replayed = place.folkmoot(&["replay", &row[0], "output/what"]);
@@ -163,13 +176,13 @@ fn the_seed_decides_which_rows_are_made_again() {
 fn results_of_another_version_are_compared_by_value_and_said_to_be_so() {
     let place = swept();
     let path = place.path("output/what/manifest.json");
-    let ours = format!("\"model_version\": \"{}\"", env!("CARGO_PKG_VERSION"));
+    let ours = format!("\"model_version\": \"{}\"", folkmoot::runs::MODEL_VERSION);
     let text = fs::read_to_string(&path).expect("there is a manifest").replace(&ours, "\"model_version\": \"0.0.1\"");
     fs::write(&path, text).expect("it can be written");
     let done = place.folkmoot(&["verify", "output/what"]);
     assert_eq!(code(&done), 0, "{}{}", stdout(&done), stderr(&done));
-    let said = format!("version  0.0.1 wrote it and this is {}: results of two versions may differ", env!("CARGO_PKG_VERSION"));
-    assert!(stdout(&done).contains(&said), "{}", stdout(&done));
+    let said = ["version  written by model version 0.0.1 (commit ", ": the same values\n"];
+    assert!(said.iter().all(|said| stdout(&done).contains(said)), "{}", stdout(&done));
 }
 
 #[test]

@@ -87,6 +87,8 @@ pub struct Args {
     /// Replace what is there
     #[arg(long, requires = "out")]
     force: bool,
+    #[command(flatten)]
+    plots: super::plots::PlotsArgs,
     /// Print one JSON object instead of words
     #[arg(long)]
     pub json: bool,

@@ -83,6 +83,8 @@ pub struct Args {
     /// Root of the shuffles
     #[arg(long, value_name = "S", default_value_t = 1)]
     seed: u64,
+    #[command(flatten)]
+    plots: super::plots::PlotsArgs,
     /// Print one JSON object instead of words
     #[arg(long)]
     pub json: bool,

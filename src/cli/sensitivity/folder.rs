@@ -3,7 +3,7 @@
 use super::{Args, json, picture, words};
 use crate::cli::line::Line;
 use crate::cli::results::{self, usual_folder};
-use crate::cli::{Failure, Output, conducting, sweep, talk};
+use crate::cli::{Failure, Output, conducting, plots, sweep, talk};
 use crate::experiment::How;
 use crate::experiment::estimates::sensitivity as table;
 use crate::experiment::sensitivity::{foresee, sensitivity};
@@ -62,7 +62,7 @@ pub fn of_experiment(args: &Args) -> Result<ExitCode, Failure> {
     let file = args.target.file_name().unwrap_or_default().to_string_lossy();
     let command = sweep::line(&file, args.seed, args.replicates).0;
     let (threads, mode) = (conducting::threads(args.threads), if args.force { Mode::Force } else { Mode::Resume });
-    let how = How { threads, mode, ..How::plainly(&command, &out) };
+    let how = How { threads, mode, plots: plots::chosen(), ..How::plainly(&command, &out) };
     let request = SweepRequest { plan: &plan, shard: None, parts: None, how };
     let hint = if args.force { "the same command without `--force` goes on" } else { "the same command goes on" };
     let (finished, _) = sweep::to_end(&request, hint)?;

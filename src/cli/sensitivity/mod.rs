@@ -117,6 +117,8 @@ pub struct Args {
     /// Change the scenario at a dotted path first; may be given more than once
     #[arg(long = "set", value_name = "PATH=VALUE", value_parser = scenario::edit)]
     sets: Vec<Edit>,
+    #[command(flatten)]
+    plots: super::plots::PlotsArgs,
     /// Print one JSON object instead of words
     #[arg(long)]
     pub json: bool,

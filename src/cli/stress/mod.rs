@@ -102,6 +102,8 @@ pub struct Args {
     /// Replace what is there
     #[arg(long)]
     force: bool,
+    #[command(flatten)]
+    plots: super::plots::PlotsArgs,
     /// Print one JSON object instead of words
     #[arg(long)]
     json: bool,
@@ -135,7 +137,8 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let name = format!("{}-{}", scenario.name, if gate.is_some() { "gate" } else { "stress" });
     let folder = &args.out.clone().unwrap_or_else(|| results::usual_folder(&name).into());
     results::refuse_taken(folder, (JOURNAL, "search"), &[tables::ATTACKS], args.force, args.resume)?;
-    let head = sha256(json!([scenario.resolved, terms, gate, MODEL_VERSION]).to_string().as_bytes());
+    let head =
+        sha256(json!([crate::scenario::identifying_text(&scenario.resolved), terms, gate, MODEL_VERSION]).to_string().as_bytes());
     let (mut journal, earlier) =
         Checkpoint::open(folder, &Subject { file: JOURNAL, noun: "search", head }, args.resume, |_, _| true)?;
 

@@ -9,8 +9,9 @@
 
 use super::words;
 use crate::cli::discover::{self, Condition};
-use crate::cli::{Failure, plot, sensitivity, summarize, talk, usual};
+use crate::cli::{Failure, plot, plots, sensitivity, summarize, talk, usual};
 use crate::experiment::sweep::SweepResults;
+use crate::export::Plots;
 use crate::export::survey::SAMPLED;
 use crate::export::sweep::SweepSummary;
 use crate::folder::Kind;
@@ -58,7 +59,7 @@ pub fn tell(
         _ => None,
     };
     let over_time = (!plan.dated.is_empty() && told.settings.len() <= PANELS).then_some(Kind::Time);
-    for kind in picture.into_iter().chain(over_time).filter(|_| cfg!(feature = "plots")) {
+    for kind in picture.into_iter().chain(over_time).filter(|_| plots::chosen() != Plots::None) {
         plot::run(&usual(["--kind", kind.word()], folder)).map(drop).or_else(only_said)?;
     }
     let mut texts = Vec::new();

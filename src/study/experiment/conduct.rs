@@ -2,11 +2,13 @@
 
 use super::compare::differences;
 use super::counterfactual::{beside, counterfactual};
+use super::stored;
 use super::sweep::{Ledger, run_all};
 use crate::error::Error;
-use crate::export::{finish, sweep};
+use crate::export::{Plots, finish, sweep};
+use crate::folder::columns::columns_of_runs;
 use crate::folder::{
-    Axes, Claim, Counts, Earlier, Finding, Folder, Format, Manifest, Mode, Rows, State, add_parquet, columns, forms, read_back,
+    Axes, Claim, Counts, Earlier, Finding, Folder, Format, Manifest, Mode, Rows, State, add_parquet, forms, read_back,
     refuse_format, refuse_missing_raw, refuse_more, stages, write_parquet,
 };
 use crate::plan::{Plan, SCENARIO, Schedule};
@@ -37,13 +39,15 @@ pub struct How<'a> {
     pub raw: bool,
     /// What to do about results that are there.
     pub mode: Mode,
+    /// Which plot files to write.
+    pub plots: Plots,
 }
 
 impl<'a> How<'a> {
     /// On one thread, one run after the other, into a folder without results.
     pub fn plainly(command: &'a str, out: &'a Path) -> How<'a> {
         let (order, format, mode) = (Order::Plan, Format::Csv, Mode::Fresh);
-        How { command, threads: 1, order, limit: None, out, format, raw: false, mode }
+        How { command, threads: 1, order, limit: None, out, format, raw: false, mode, plots: Plots::All }
     }
 }
 
@@ -108,7 +112,7 @@ pub fn conduct(
     let clock = Stopwatch::start();
     let bytes = request.scenario.demand.bytes();
     let pool = Pool::start(how.threads, request.replicates, bytes, stop)?.ordered(how.order);
-    let plan = Plan::of(request.scenario, request.replicates);
+    let mut plan = Plan::of(request.scenario, request.replicates);
     let identity = Identity { scenario: plan.hash.clone(), point: plan.points[0].id.clone() };
     let mut manifest = Manifest::new(request.scenario, &identity, how.command, request.replicates);
     let mut asked = (how.format, how.raw);
@@ -121,6 +125,7 @@ pub fn conduct(
         }
         Claim::Continue(folder, before) => {
             asked = forms(&folder, &before, asked)?;
+            plan = stored::for_writing(&plan, folder.path(), &before)?.into_owned();
             manifest.parts = before.parts;
             folder
         }
@@ -186,18 +191,18 @@ fn record(
     let how = request.how;
     manifest.write(folder.path())?;
     folder.write(SCENARIO, request.scenario.resolved.as_bytes())?;
-    folder.write("columns.csv", &columns(request.scenario, how.raw))?;
+    folder.write("columns.csv", &columns_of_runs(request.scenario, &schedule.plan().columns, how.raw))?;
     (watch.tell)(Progress::There(rows.counts()));
     if !run_all(how.limit, &Earlier::none(), (rows, schedule), watch)? {
         return Ok(None);
     }
     if let Some(other) = other
-        && !beside(request, other, (folder, rows), watch)?
+        && !beside(request, other, (folder, rows, &schedule.plan().columns), watch)?
     {
         return Ok(None);
     }
     let (plan, threads) = (schedule.plan(), watch.pool.threads());
-    let ending = sweep::Ending { folder, plan, command: how.command, threads, raw: how.raw };
+    let ending = sweep::Ending { folder, plan, command: how.command, threads, raw: how.raw, plots: how.plots };
     let told = finish(&ending, rows, schedule.order())?;
     write_parquet(folder, how.format, &Axes::new())?;
     Ok(Some(told))

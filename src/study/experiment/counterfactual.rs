@@ -7,7 +7,7 @@ use super::conduct::{RunRequest, Watch};
 use crate::error::{Error, refusal};
 use crate::folder::{Folder, Rows, WITHOUT};
 use crate::runs::{Status, Worker};
-use folkmoot_model::metrics::Columns;
+use folkmoot_model::metrics::Column;
 use folkmoot_model::scenario::{NONE, Scenario};
 use std::path::Path;
 
@@ -36,17 +36,16 @@ pub fn counterfactual(scenario: &Scenario) -> Result<Option<Scenario>, Error> {
 pub(super) fn beside(
     request: &RunRequest,
     other: &Scenario,
-    (folder, rows): (&Folder, &Rows),
+    (folder, rows, columns): (&Folder, &Rows, &[Column]),
     watch: &mut Watch,
 ) -> Result<bool, Error> {
-    let columns = Columns::of(request.scenario);
-    let plain = columns.all().enumerate().filter(|(_, column)| column.is_plain());
+    let plain = columns.iter().enumerate().filter(|(_, column)| column.is_plain());
     let (places, metrics): (Vec<usize>, Vec<String>) = plain.map(|(place, column)| (place, column.id.clone())).unzip();
     let scenarios = [other.clone(), request.scenario.clone()];
     let replicates = request.replicates.min(BESIDE);
     let contest = Contest { scenarios: &scenarios, metrics: &metrics, replicates, threads: request.how.threads };
     let mut lived: Vec<Vec<Option<f64>>> = Vec::new();
-    rows.each_row_of(&(0..columns.all().len()), |row, cells| {
+    rows.each_row_of(&(0..columns.len()), |row, cells| {
         if (row as u64) < replicates {
             lived.push(places.iter().map(|place| Some(cells[*place]).filter(|value| !value.is_nan())).collect());
         }

@@ -15,6 +15,7 @@ pub mod estimates;
 pub mod origin;
 pub mod reform;
 pub mod sensitivity;
+mod stored;
 pub mod sweep;
 pub mod tornado;
 pub mod verify;

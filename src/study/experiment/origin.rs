@@ -1,10 +1,10 @@
 //! From a result folder back to its runs: with the copies of scenario and experiment that it keeps, any row can be made again.
 
+use super::stored;
 use crate::error::{Error, refusal};
 use crate::export::sweep;
 use crate::folder::{Layout, Manifest, POINTS};
 use crate::plan::{EXPERIMENT, Instead, Plan, SCENARIO};
-use crate::runs::MODEL_VERSION;
 use folkmoot_model::scenario::{Problems, Scenario};
 use std::fs::File;
 use std::io::{BufRead, BufReader};
@@ -43,30 +43,26 @@ impl Origin {
         let hint = "name a folder that `run`, `sweep` or `merge` wrote; a part of a sweep lies in its `shards/I-of-N`";
         let manifest =
             Manifest::read(folder)?.ok_or_else(|| refusal(folder, "no manifest of ours", "a folder with results", hint))?;
-        let plan = if manifest.sweep.is_some() {
-            Plan::load(&folder.join(EXPERIMENT), Instead::default())?
-        } else {
-            let scenario = Scenario::load(folder.join(SCENARIO))?;
-            Plan::of(&Scenario { name: manifest.name.clone(), ..scenario }, manifest.replicates)
+        let plan = match (load(folder, &manifest), manifest.is_current_model()) {
+            (Err(_), false) => return Err(manifest.model_mismatch(folder, "simulate its runs again").into()),
+            (plan, _) => plan?,
         };
         let same = plan.hash == manifest.scenario_hash;
+        if !same && manifest.is_current_model() {
+            return Err(changed_inputs(folder).into());
+        }
         let written = match manifest.sweep {
             _ if same => Vec::new(),
             Some(_) => points_of(folder)?,
             None => vec![manifest.point.clone()],
         };
-        let origin = Origin { folder: folder.to_owned(), manifest, layout: sweep::layout(&plan), plan, written };
-        if origin.same_version() && !same {
-            let found = "copies of scenario and experiment that mean something else";
-            let hint = "they were changed since; take the folder from where it was made";
-            return Err(refusal(folder, found, "what was run", hint).into());
-        }
-        Ok(origin)
+        let plan = stored::with_stored_columns(&plan, folder)?.unwrap_or(plan);
+        Ok(Origin { folder: folder.to_owned(), manifest, layout: sweep::layout(&plan), plan, written })
     }
 
     /// Whether this version of the model wrote the folder. If not, results may differ.
     pub fn same_version(&self) -> bool {
-        self.manifest.model_version == MODEL_VERSION
+        self.manifest.is_current_model()
     }
 
     /// The number of the point that the folder calls so.
@@ -80,6 +76,21 @@ impl Origin {
         let paths = self.plan.axes.iter().map(|axis| axis.path.as_str());
         paths.zip(self.plan.points[place].values.iter().map(String::as_str)).collect()
     }
+}
+
+/// Reads the plan from the folder's copies of its inputs.
+fn load(folder: &Path, manifest: &Manifest) -> Result<Plan, Problems> {
+    if manifest.sweep.is_some() {
+        return Plan::load(&folder.join(EXPERIMENT), Instead::default());
+    }
+    let scenario = Scenario::load(folder.join(SCENARIO))?;
+    Ok(Plan::of(&Scenario { name: manifest.name.clone(), ..scenario }, manifest.replicates))
+}
+
+/// The error for stored inputs of the current model that no longer give the recorded runs.
+pub(super) fn changed_inputs(folder: &Path) -> Error {
+    let found = "a scenario or experiment that does not match the hash in manifest.json";
+    refusal(folder, found, "the inputs that were run", "restore scenario.toml and experiment.toml from the original folder")
 }
 
 /// Hands on every whole line of a file, without its end, with its number from 1; stops at `false`.

@@ -4,10 +4,11 @@ use super::origin::{Origin, each_line};
 use super::sweep::Bench;
 use crate::error::Error;
 use crate::folder::RUNS;
+use crate::folder::table::cells;
 use crate::plan::Job;
 use crate::runs::{Pool, Run, Status};
 use folkmoot_base::dice::Key;
-use std::collections::BinaryHeap;
+use std::collections::{BTreeMap, BinaryHeap};
 use std::sync::atomic::AtomicBool;
 
 /// What is asked for.
@@ -104,12 +105,7 @@ pub fn verify(request: &VerifyRequest, stop: &AtomicBool) -> Result<Option<Verif
 /// # Errors
 /// When the table is not there or cannot be read.
 pub fn header(origin: &Origin) -> Result<Vec<String>, Error> {
-    let mut names = Vec::new();
-    each_line(&origin.folder.join(RUNS), &mut |_, line| {
-        names = cells(line);
-        false
-    })?;
-    Ok(names)
+    super::stored::header(&origin.folder)
 }
 
 /// How many rows there are, and those to make again, in order: each has a key under the seed, and the smallest keys are taken.
@@ -190,13 +186,20 @@ impl<'o> Again<'o> {
         if row.text == line {
             return Agreement::Same;
         }
-        let (written, made) = (cells(&row.text), cells(line));
-        // Runs and points of another version have other names.
+        let written = cells(&row.text);
+        let made: BTreeMap<String, String> = cells(&self.origin.layout.header).into_iter().zip(cells(line)).collect();
+        // Another model has other run and point ids.
         let first = if self.origin.same_version() { 0 } else { 2 };
-        let differs = |column: &usize| written.get(*column) != made.get(*column);
-        let expected = |column: usize| made.get(column).map_or("no such column", String::as_str);
-        let column = (first..written.len().max(made.len())).find(differs);
-        column.map_or(Agreement::Same, |column| Agreement::Differs(self.difference(row, column, expected(column))))
+        let expected = |column: usize| match self.names.get(column) {
+            // A metric of a newer version cannot be compared.
+            Some(name) => made.get(name).map(String::as_str),
+            None => Some("no such column"),
+        };
+        let differs = |column: usize| {
+            let expected = expected(column).filter(|expected| written.get(column).map(String::as_str) != Some(expected))?;
+            Some(Agreement::Differs(self.difference(row, column, expected)))
+        };
+        (first..written.len().max(self.names.len())).find_map(differs).unwrap_or(Agreement::Same)
     }
 
     fn difference(&self, row: &RowCheck, column: usize, expected: &str) -> Difference {
@@ -213,22 +216,4 @@ impl<'o> Again<'o> {
 
 fn out_of_time(row: &RowCheck) -> bool {
     cells(&row.text).get(3).is_some_and(|status| status == Status::TimedOut.word())
-}
-
-/// The cells of a line.
-fn cells(line: &str) -> Vec<String> {
-    let mut table = csv::ReaderBuilder::new().has_headers(false).flexible(true).from_reader(line.as_bytes());
-    let row = table.records().next().and_then(Result::ok);
-    row.map(|row| row.iter().map(str::to_owned).collect()).unwrap_or_default()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn cells_are_those_between_commas_outside_quotes() {
-        assert_eq!(cells("a,\"b, c\",,d"), ["a", "b, c", "", "d"]);
-        assert_eq!(cells(""), [""; 0]);
-    }
 }

@@ -11,7 +11,7 @@ use crate::folder::{Finding, Rows, STAGES, series, stages, summary};
 /// # Errors
 /// When the sidecar cannot be read or the disk refuses a table. Each file is then either as it was or whole.
 pub fn finish(ending: &Ending, rows: &Rows, order: &[u32]) -> Result<(Vec<Finding>, Option<Error>), Error> {
-    let Ending { folder, plan, command, threads, .. } = *ending;
+    let Ending { folder, plan, command, threads, plots, .. } = *ending;
     let told = tell(plan, rows, order, threads)?;
     let answers = || plan.columns.iter().zip(&told.points[0]);
     let findings: Vec<Finding> = answers().map(|(column, answer)| answer.about(column)).collect();
@@ -26,10 +26,10 @@ pub fn finish(ending: &Ending, rows: &Rows, order: &[u32]) -> Result<(Vec<Findin
             group.iter().zip(&mut columns).for_each(|(values, column)| kept.keep(&column.id, values));
         })?;
         let story = super::plot::Story::new(&plan.base, command, (rows.counts(), &kept), (&findings, &spreads));
-        super::plot::write_all(folder, &story, threads).err()
+        super::plot::write_all(folder, &story, threads, plots).err()
     };
     #[cfg(not(feature = "plots"))]
-    let (_, undrawn) = (command, None);
+    let (_, _, undrawn) = (command, plots, None);
     finish_raw(ending, rows, order)?;
     Ok((findings, undrawn))
 }

@@ -8,6 +8,7 @@ mod finish;
 mod picture;
 #[cfg(feature = "plots")]
 mod plot;
+mod plots;
 pub mod survey;
 pub mod sweep;
 
@@ -15,3 +16,4 @@ pub use finish::finish;
 pub use picture::{
     Bar, BarEnd, Beside, Chart, Dot, Drawing, Effect, Head, Influence, Peel, Picture, Plane, Ranking, Region, Side, Spot, Track,
 };
+pub use plots::Plots;

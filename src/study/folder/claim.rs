@@ -16,7 +16,7 @@ use super::manifest::{MANIFEST, Manifest, State};
 use super::ours::{self, DERIVED, Hashes, OTHERS};
 use super::{CHECKPOINT, STAGES, SUMMARY, WITHOUT, atomic, rows};
 use crate::error::{Error, refusal};
-use crate::runs::{Identity, MODEL_VERSION, identity};
+use crate::runs::{Identity, identity};
 use std::fs::{self, File, TryLockError};
 use std::path::{Path, PathBuf};
 use std::sync::{Mutex, PoisonError};
@@ -318,20 +318,28 @@ fn refuse_used(path: &Path, manifest: &Manifest) -> Error {
         State::Running => format!("an unfinished run of `{}`", manifest.name),
         status => format!("{} of {} runs of `{}` ({})", manifest.runs.total(), manifest.asked(), manifest.name, status.word()),
     };
+    if !manifest.is_current_model() {
+        let found = format!("{found}, produced by {}", manifest.describe_model());
+        return refusal(
+            path,
+            found,
+            "a new or empty folder",
+            "this build simulates a different model; `--out DIR` writes elsewhere",
+        );
+    }
     let hint = "`--resume` goes on with them, `--force` replaces them, `--out DIR` writes elsewhere";
     refusal(path, found, "a new or empty folder", hint)
 }
 
 /// Refuses to go on with what is not a beginning of the results asked for.
 fn refuse_others(path: &Path, manifest: &Manifest, identity: &Identity, replicates: u64) -> Result<(), Error> {
+    if !manifest.is_current_model() {
+        return Err(manifest.cannot_resume(path));
+    }
     let elsewhere = "`--force` replaces the results, `--out DIR` writes elsewhere";
     if manifest.scenario_hash != identity.scenario {
         let found = format!("results of another scenario or seed (point {}, seed {})", manifest.point, manifest.seed);
         return Err(refusal(path, found, format!("results of this one (point {})", identity.point), elsewhere));
-    }
-    if manifest.model_version != MODEL_VERSION {
-        let found = format!("results of model version {}", manifest.model_version);
-        return Err(refusal(path, found, format!("version {MODEL_VERSION}"), elsewhere));
     }
     refuse_more(path, manifest.runs.total(), replicates)
 }

@@ -44,8 +44,11 @@ pub fn leave(path: &Path, files: &[(impl AsRef<str>, Vec<u8>)], force: bool) -> 
     for (name, bytes) in files {
         let name = name.as_ref();
         assert!(manifest.is_none() || ours::listed(name), "`{name}` is not among the files of a result folder");
+        let is_there = fs::symlink_metadata(path.join(name)).is_ok();
+        if bytes.is_empty() && !is_there {
+            continue;
+        }
         let place = ours::place(path, name)?;
-        let is_there = fs::symlink_metadata(&place).is_ok();
         if is_there && !force {
             left.kept.push(place);
             continue;

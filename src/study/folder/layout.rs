@@ -4,7 +4,7 @@ use super::blocks;
 use super::columns::{OF_RUNS, column_names};
 use super::journal::{self, HEAD};
 use super::number::{cell, push_cell};
-use crate::runs::{Dates, Run, Status, identity};
+use crate::runs::{Dates, MODEL_VERSION, Run, Status, identity};
 use folkmoot_model::metrics::Column;
 use std::ops::Range;
 
@@ -23,6 +23,8 @@ pub struct Layout {
     pub n_stage_values: usize,
     /// First line of the table.
     pub header: String,
+    /// The model version that run ids are derived from.
+    pub model_version: String,
 }
 
 /// What the rows of a point have in common.
@@ -62,14 +64,14 @@ impl Layout {
     /// The shape of the rows of some points.
     pub fn new(stems: Vec<Stem>, n_metrics: usize, dated: Vec<String>, header: String) -> Layout {
         let n_series = dated.len() * stems.iter().map(|stem| stem.dates.len()).max().unwrap_or(0);
-        Layout { stems, n_metrics, dated, n_series, n_stage_values: 0, header }
+        Layout { stems, n_metrics, dated, n_series, n_stage_values: 0, header, model_version: MODEL_VERSION.to_owned() }
     }
 
     /// The line of a run.
     pub fn row(&self, run: &Run) -> String {
         // Ids, hashes and numbers need no quotes; cells of axes have theirs.
         let stem = &self.stems[run.point];
-        let mut line = head(&stem.point, run.replicate) + run.status.word() + &stem.cells;
+        let mut line = self.head(&stem.point, run.replicate) + run.status.word() + &stem.cells;
         for value in &run.metrics {
             line.push(',');
             push_cell(*value, &mut line);
@@ -125,7 +127,7 @@ impl Layout {
     /// another line.
     pub fn read(&self, line: &str, point: usize, replicate: u64, fields: &mut Vec<u64>) -> Option<()> {
         let stem = &self.stems[point];
-        let rest = line.strip_prefix(&head(&stem.point, replicate))?;
+        let rest = line.strip_prefix(&self.head(&stem.point, replicate))?;
         let (word, _) = rest.split_once(',')?;
         let status = Status::ALL.iter().position(|status| status.word() == word)?;
         let cells = rest[word.len()..].strip_prefix(&stem.cells)?.strip_prefix(',')?;
@@ -139,13 +141,18 @@ impl Layout {
             return lines.is_empty().then_some(());
         }
         let (stem, end) = (&self.stems[point], fields.len() + self.n_series);
-        let (head, mut lines) = (head(&stem.point, replicate), lines.lines());
+        let (head, mut lines) = (self.head(&stem.point, replicate), lines.lines());
         for day in stem.dates.days() {
             let cells = lines.next()?.strip_prefix(&head)?.strip_prefix(&cell(Some(day)))?.strip_prefix(',')?;
             numbers(cells, self.dated.len(), fields)?;
         }
         fields.resize(end, f64::NAN.to_bits());
         lines.next().is_none().then_some(())
+    }
+
+    /// The first cells of the row of a run, with a comma after each.
+    pub(super) fn head(&self, point: &str, replicate: u64) -> String {
+        format!("{},{point},{replicate},", identity::run_id_in(&self.model_version, point, replicate))
     }
 }
 
@@ -172,11 +179,6 @@ fn numbers(cells: &str, n: usize, fields: &mut Vec<u64>) -> Option<()> {
 pub fn header<'c>(columns: impl IntoIterator<Item = &'c Column>, axes: &str) -> String {
     let ids: String = columns.into_iter().map(|column| format!(",{}", column.id)).collect();
     format!("{}{axes}{ids}\n", column_names(OF_RUNS).collect::<Vec<String>>().join(","))
-}
-
-/// The first cells of the row of a run.
-fn head(point: &str, replicate: u64) -> String {
-    format!("{},{point},{replicate},", identity::run_id(point, replicate))
 }
 
 #[cfg(test)]

@@ -2,6 +2,7 @@
 
 use super::columns::TIMING;
 use super::ours::{self, Hashes};
+use super::version::{self, FORMAT_VERSION};
 use super::{Folder, atomic};
 use crate::error::{Error, refusal};
 use crate::runs::{Identity, MODEL_VERSION, Status, clock, identity};
@@ -170,6 +171,9 @@ pub struct Manifest {
     /// Whether pictures are missing that can still be drawn: the rows are kept for them.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub undrawn: bool,
+    /// Format of the folder; `None` in formats 0 and 1. [`Manifest::format`] has it for every folder.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub format_version: Option<u32>,
 }
 
 impl Manifest {
@@ -196,6 +200,7 @@ impl Manifest {
             result_hash: None,
             files: Some(Hashes::new()),
             undrawn: false,
+            format_version: Some(FORMAT_VERSION),
         }
     }
 
@@ -235,13 +240,16 @@ impl Manifest {
             Err(error) if matches!(error.kind(), ErrorKind::NotFound | ErrorKind::NotADirectory) => return Ok(None),
             read => read.map_err(Error::io("read", &path))?,
         };
+        match serde_json::from_slice::<serde_json::Value>(&text) {
+            Ok(value) if value["made_by"] != MADE_BY => return Ok(None),
+            Ok(value) => version::ensure_readable(&path, &value)?,
+            Err(_) => {}
+        }
         let found = match serde_json::from_slice::<Manifest>(&text) {
-            Ok(manifest) if manifest.made_by != MADE_BY => return Ok(None),
             Ok(manifest) => match manifest.miscounted() {
                 None => return Ok(Some(manifest)),
                 Some(found) => found,
             },
-            Err(_) if is_of_others(&text) => return Ok(None),
             Err(error) => format!("one that cannot be read: {error}"),
         };
         let hint = "`--out DIR` runs it again elsewhere; a copy of the folder without this file can still be read";
@@ -320,11 +328,6 @@ impl Manifest {
         }
         table
     }
-}
-
-/// Whether a text is sound and does not claim to be ours.
-fn is_of_others(text: &[u8]) -> bool {
-    serde_json::from_slice::<serde_json::Value>(text).is_ok_and(|value| value["made_by"] != MADE_BY)
 }
 
 /// An integer that any JSON reader keeps exact: a number, or text beyond 2^53.

@@ -38,6 +38,7 @@ mod stems;
 pub(crate) mod summary;
 pub(crate) mod table;
 mod tail;
+mod version;
 
 pub use atomic::{refuse_old, write_new};
 pub use checkpoint::{Checkpoint, Subject};
@@ -59,3 +60,4 @@ pub use stems::stems;
 pub use summary::{Finding, LEVEL, Statistics, known, read_back};
 pub use table::csv as csv_table;
 pub(crate) use table::csv_cell;
+pub use version::FORMAT_VERSION;

@@ -85,9 +85,9 @@ pub fn cells(id: &str, unit: &str, summary: Option<&Summary>, median: Option<Int
 /// When `summary.csv` is not there or is no such table.
 pub fn read_back(folder: &Folder, scenario: &Scenario) -> Result<Vec<Finding>, Error> {
     let registry = Columns::of(scenario);
-    let mut columns = registry.all();
+    let column = |id: &str| registry.all().find(|column| column.id == id);
     let mut findings = Vec::new();
-    each_answer(folder, 0, |_, answer| findings.extend(columns.next().map(|column| answer.about(column))))?;
+    each_answer(folder, 0, |id, answer| findings.extend(column(id).map(|column| answer.about(column))))?;
     Ok(findings)
 }
 

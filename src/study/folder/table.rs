@@ -34,3 +34,21 @@ pub fn each_row(path: &Path, mut take: impl FnMut(&StringRecord)) -> Result<(), 
     }
     Ok(())
 }
+
+/// The cells of one line.
+pub fn cells(line: &str) -> Vec<String> {
+    let mut table = csv::ReaderBuilder::new().has_headers(false).flexible(true).from_reader(line.as_bytes());
+    let row = table.records().next().and_then(Result::ok);
+    row.map(|row| row.iter().map(str::to_owned).collect()).unwrap_or_default()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn cells_are_those_between_commas_outside_quotes() {
+        assert_eq!(cells("a,\"b, c\",,d"), ["a", "b, c", "", "d"]);
+        assert_eq!(cells(""), [""; 0]);
+    }
+}

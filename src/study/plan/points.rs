@@ -8,7 +8,7 @@ use super::file::{self, Experiment, Instead, Section, no_metric};
 use super::replicates::Replicates;
 use super::wrong::{none_left, refuse_runs, refuse_two_seeds, tell};
 use super::{Role, called, copies, design, named, short};
-use crate::runs::{Identity, sha256};
+use crate::runs::{Identity, MODEL_VERSION, sha256};
 use folkmoot_model::metrics::{Column, Columns};
 use folkmoot_model::scenario::{Document, NONE, Problem, Problems, Scenario};
 use rayon::prelude::*;
@@ -29,6 +29,7 @@ pub struct AxisHead {
 }
 
 /// One setting of all axes.
+#[derive(Clone)]
 pub struct Point {
     /// The first digits of its hash.
     pub id: String,
@@ -40,13 +41,14 @@ pub struct Point {
     pub lever: usize,
     /// Number of its world, from 0.
     pub world: usize,
-    /// Numbers of the plan's columns that its own columns are.
+    /// Numbers of the plan's columns that its own columns are; beyond the last for one that the plan leaves out.
     pub places: Vec<usize>,
     /// What runs.
     pub scenario: Scenario,
 }
 
 /// All that an experiment asks for.
+#[derive(Clone)]
 pub struct Plan {
     /// Name of the experiment.
     pub name: String,
@@ -78,6 +80,8 @@ pub struct Plan {
     pub hash: String,
     /// Experiment and scenario as the result folder keeps them.
     pub copies: [String; 2],
+    /// The model version of its rows: this build's, unless stored shards of another model are merged.
+    pub model_version: String,
 }
 
 /// One setting of all axes before it is read.
@@ -152,6 +156,7 @@ impl Plan {
             asked: Analysis::default(),
             hash: String::new(),
             copies: [String::new(), String::new()],
+            model_version: MODEL_VERSION.to_owned(),
         }
     }
 

@@ -52,7 +52,7 @@ impl Tables {
         let names: Vec<&String> = runs.header.iter().filter(is_metric).collect();
         let places = names.iter().filter_map(|name| runs.place(name)).collect();
         let metrics = names.iter().map(|name| dictionary.measure(name)).collect();
-        if let Some(manifest) = &manifest {
+        if let Some(manifest) = manifest.as_ref().filter(|manifest| manifest.status == State::Complete) {
             refuse_other_counts(&path, manifest.runs, [found.rows.len() as u64, found.failed])?;
             about.changed = manifest.changed(folder, &READ)?;
         }
@@ -75,7 +75,8 @@ fn refuse_unready(folder: &Path, manifest: Option<&Manifest>) -> Result<(), Erro
             let hint = "`folkmoot merge` puts the parts together";
             return Err(refusal(folder, format!("part {shard} of a sweep"), "the whole", hint));
         }
-        if manifest.status != State::Complete {
+        // This build cannot finish the runs of another model, so those are read as far as they go.
+        if manifest.status != State::Complete && manifest.is_current_model() {
             let found = format!("{} of {} runs ({})", manifest.runs.total(), manifest.asked(), manifest.status.word());
             return Err(refusal(folder, found, "finished results", format!("`{} --resume` goes on", manifest.command)));
         }

@@ -51,6 +51,9 @@ fn finished(folder: &Path) -> Result<Manifest, Error> {
     if let Some(shard) = &sweep.shard {
         return refuse(&format!("part {shard} of a sweep"), "`folkmoot merge` puts the parts together");
     }
+    if manifest.status != State::Complete && !manifest.is_current_model() {
+        return Err(manifest.model_mismatch(folder, "finish this sweep; sensitivity analysis needs all of its runs"));
+    }
     if manifest.status != State::Complete {
         let found = format!("a sweep that is {}, {} of {} runs there", manifest.status.word(), manifest.runs.total(), sweep.runs);
         return refuse(&found, &format!("`{} --resume` finishes it", manifest.command));

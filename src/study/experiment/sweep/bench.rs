@@ -48,7 +48,11 @@ impl<'p> Bench<'p> {
         let worker = self.workers.entry(job.point).or_insert_with(new);
         let run = worker.run(u64::from(job.replicate))?;
         let mut metrics = vec![None; self.plan.columns.len()];
-        point.places.iter().zip(run.metrics).for_each(|(place, value)| metrics[*place] = value);
+        for (place, value) in point.places.iter().zip(run.metrics) {
+            if let Some(cell) = metrics.get_mut(*place) {
+                *cell = value;
+            }
+        }
         Some(Run { point: number, metrics, ..run })
     }
 }

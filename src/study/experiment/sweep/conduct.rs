@@ -6,14 +6,15 @@ use super::extend::{ELSEWHERE, extend};
 use super::merge::merge;
 use crate::error::{Error, refusal};
 use crate::experiment::conduct::Watch;
-use crate::experiment::{Conclusion, How, Progress};
+use crate::experiment::{Conclusion, How, Progress, stored};
 use crate::export::sweep::{self, SweepSummary};
 use crate::folder::{
-    Counts, Earlier, Entry, Folder, Manifest, POINTS, RUNS, Rows, SUMMARY, State, SweepNote, add_parquet, axes_for,
+    COLUMNS, Counts, Earlier, Entry, Folder, Manifest, POINTS, RUNS, Rows, SUMMARY, State, SweepNote, add_parquet, axes_for,
     columns_of_sweep, forms, refuse_format, refuse_missing_raw, write_parquet,
 };
 use crate::plan::{Plan, Schedule, Shard};
-use crate::runs::{Identity, MODEL_VERSION, Pool, Stopwatch, in_order};
+use crate::runs::{Identity, Pool, Stopwatch, in_order};
+use std::borrow::Cow;
 use std::sync::atomic::AtomicBool;
 use std::time::Duration;
 
@@ -49,32 +50,52 @@ pub fn sweep(
     watch: &mut dyn FnMut(Progress),
 ) -> Result<Conclusion<SweepResults>, Error> {
     refuse_format(request.how.format)?;
-    let clock = Stopwatch::start();
     let plan = request.plan;
     let bytes = if request.parts.is_some() { 0.0 } else { Bench::bytes(plan) };
     let pool = Pool::start(request.how.threads, plan.runs(request.shard), bytes, stop)?.ordered(request.how.order);
     let (folder, before) = Folder::open(request.how.out, request.how.mode)?;
-    let mut manifest = manifest(request);
+    let stored = match &before {
+        Some(before) => {
+            refuse_others(request, before, &manifest(request))?;
+            stored::for_writing(plan, folder.path(), before)?
+        }
+        None => Cow::Borrowed(plan),
+    };
+    let watch = Watch { pool: &pool, stop, tell: watch };
+    let mut ended = fill(&SweepRequest { plan: &stored, ..*request }, &folder, before, watch)?;
+    if let (Cow::Owned(stored), Conclusion::Finished(results) | Conclusion::Already(results)) = (&stored, &mut ended) {
+        results.told = results.told.take().map(|told| told.with_columns(stored, plan));
+    }
+    Ok(ended)
+}
+
+/// Completes the sweep in a claimed folder; `before` is the manifest of the results that are resumed.
+fn fill(
+    request: &SweepRequest,
+    folder: &Folder,
+    before: Option<Manifest>,
+    mut watch: Watch,
+) -> Result<Conclusion<SweepResults>, Error> {
+    let (clock, plan, mut manifest) = (Stopwatch::start(), request.plan, manifest(request));
     let asked = (request.how.format, request.how.raw);
-    let (format, raw) = before.as_ref().map_or(Ok(asked), |before| forms(&folder, before, asked))?;
+    let (format, raw) = before.as_ref().map_or(Ok(asked), |before| forms(folder, before, asked))?;
     let how = How { format, raw: raw && !plan.dated.is_empty(), ..request.how };
     let request = &SweepRequest { how, ..*request };
     match before {
         // First of all, so that whatever a crash leaves is known as ours.
-        None => watch(Progress::Aside(&folder.begin(&manifest, &copies(plan))?)),
+        None => (watch.tell)(Progress::Aside(&folder.begin(&manifest, &copies(plan))?)),
         Some(before) => {
-            refuse_others(request, &before, &manifest)?;
             let same = before.scenario_hash == manifest.scenario_hash && before.replicates == manifest.replicates;
             if same && before.status == State::Complete && !before.is_to_go_on() {
                 folder.refuse_changed(!before.changed(folder.path(), &[RUNS, POINTS, SUMMARY])?.is_empty())?;
                 folder.remove_sidecar()?;
-                let told = request.shard.is_none().then(|| sweep::read_back(&folder, plan)).transpose()?;
+                let told = request.shard.is_none().then(|| sweep::read_back(folder, plan)).transpose()?;
                 let runs = before.runs;
                 if request.how.raw {
                     refuse_missing_raw(folder.path())?;
                 }
                 if request.shard.is_none() {
-                    add_parquet(&folder, before, request.how.format, &axes_for(plan, request.how.format))?;
+                    add_parquet(folder, before, request.how.format, &axes_for(plan, request.how.format))?;
                 }
                 return Ok(Conclusion::Already(SweepResults { runs, told, not_reached: 0 }));
             }
@@ -82,7 +103,7 @@ pub fn sweep(
             let is_whole = before.status == State::Complete && !before.undrawn;
             let others = is_whole || before.scenario_hash != manifest.scenario_hash;
             match request.parts {
-                None if others => extend(&folder, plan, &before)?,
+                None if others => extend(folder, plan, &before)?,
                 _ => folder.remove_derived(&before)?,
             }
             manifest.parts = before.parts;
@@ -91,9 +112,8 @@ pub fn sweep(
     let mut schedule = Schedule::new(plan, request.shard);
     // Putting parts together begins anew: it is faster than looking for the place.
     let mut rows = Rows::open(folder.path(), sweep::layout(plan), &mut |run| request.parts.is_none() && schedule.accept(run))?;
-    manifest.begin_part(pool.size(), rows.counts());
-    let mut watch = Watch { pool: &pool, stop, tell: watch };
-    let done = record(request, &folder, &manifest, (&mut rows, &mut schedule), &mut watch);
+    manifest.begin_part(watch.pool.size(), rows.counts());
+    let done = record(request, folder, &manifest, (&mut rows, &mut schedule), &mut watch);
     let state = match &done {
         Ok(Some(_)) => State::Complete,
         Ok(None) => State::Interrupted,
@@ -101,7 +121,7 @@ pub fn sweep(
     };
     manifest.end_part(state, clock.elapsed().as_secs_f64(), rows.counts());
     manifest.undrawn = matches!(&done, Ok(Some(Some(told))) if told.undrawn.is_some());
-    let noted = manifest.conclude(&folder);
+    let noted = manifest.conclude(folder);
     // What went wrong first is what to tell.
     let told = done?;
     noted?;
@@ -123,7 +143,19 @@ fn manifest(request: &SweepRequest) -> Manifest {
     let points = plan.points.len() as u64;
     let runs = plan.runs(request.shard);
     manifest.sweep = Some(SweepNote { points, runs, shard: request.shard.map(Shard::word) });
-    manifest
+    match request.parts.map(Parts::manifest).filter(|shard| !shard.is_current_model()) {
+        // The merged rows are still those of the build that simulated them.
+        Some(shard) => Manifest {
+            files: shard.files.as_ref().and(manifest.files),
+            format_version: shard.format_version,
+            model_version: shard.model_version.clone(),
+            commit: shard.commit.clone(),
+            rustc: shard.rustc.clone(),
+            target: shard.target.clone(),
+            ..manifest
+        },
+        None => manifest,
+    }
 }
 
 /// What has been written, and what comes next.
@@ -140,7 +172,12 @@ fn record<'p>(
     let plan = request.plan;
     manifest.write(folder.path())?;
     copies(plan).into_iter().try_for_each(|(name, text)| folder.write(name, text))?;
-    folder.write("columns.csv", &columns_of_sweep(plan, request.how.raw || request.shard.is_some()))?;
+    let dictionary = match request.parts.filter(|parts| !parts.manifest().is_current_model()) {
+        // Another model may define a metric differently.
+        Some(parts) => std::fs::read(parts.folder(0).join(COLUMNS)).map_err(Error::io("read", parts.folder(0)))?,
+        None => columns_of_sweep(plan, request.how.raw || request.shard.is_some()),
+    };
+    folder.write(COLUMNS, &dictionary)?;
     folder.write(POINTS, &sweep::points(plan))?;
     if !plan.rows_are_points() {
         folder.write("design.csv", &sweep::design(plan))?;
@@ -154,7 +191,7 @@ fn record<'p>(
         return Ok(None);
     }
     let (threads, raw) = (watch.pool.threads(), request.how.raw || request.shard.is_some());
-    let ending = sweep::Ending { folder, plan, command: request.how.command, threads, raw };
+    let ending = sweep::Ending { folder, plan, command: request.how.command, threads, raw, plots: request.how.plots };
     if request.shard.is_some() {
         return sweep::finish_raw(&ending, rows, schedule.order()).map(|()| Some(None));
     }
@@ -206,6 +243,14 @@ fn earlier(plan: &Plan, folder: &Folder) -> Result<Earlier, Error> {
 /// Refuses to go on with what is no beginning of the results asked for.
 fn refuse_others(request: &SweepRequest, before: &Manifest, now: &Manifest) -> Result<(), Error> {
     let place = request.how.out;
+    match request.parts {
+        _ if before.model() == now.model() => {}
+        None => return Err(before.cannot_resume(place)),
+        Some(_) => {
+            let [found, expected] = [before, now].map(|manifest| format!("results of {}", manifest.describe_model()));
+            return Err(refusal(place, found, format!("{expected}, like the shards"), "`--out DIR` merges into a new folder"));
+        }
+    }
     let shard = |manifest: &Manifest| manifest.sweep.as_ref().and_then(|sweep| sweep.shard.clone());
     let of = |shard: Option<String>| shard.map_or("the whole of a sweep".to_owned(), |shard| format!("part {shard} of a sweep"));
     if before.sweep.is_none() {
@@ -213,10 +258,6 @@ fn refuse_others(request: &SweepRequest, before: &Manifest, now: &Manifest) -> R
     }
     if shard(before) != shard(now) {
         return Err(refusal(place, of(shard(before)), of(shard(now)), ELSEWHERE));
-    }
-    if before.model_version != MODEL_VERSION {
-        let found = format!("results of model version {}", before.model_version);
-        return Err(refusal(place, found, format!("version {MODEL_VERSION}"), ELSEWHERE));
     }
     if before.replicates > now.replicates {
         let found = format!("{} replicates of each point", before.replicates);

@@ -2,6 +2,7 @@
 
 use crate::error::{Error, refusal};
 use crate::experiment::origin::points_of;
+use crate::experiment::stored;
 use crate::export::sweep;
 use crate::folder::{Earlier, Folder, Manifest, POINTS, Rows, State};
 use crate::plan::{EXPERIMENT, Instead, Plan, Replicates, Schedule, Shard};
@@ -50,6 +51,7 @@ fn rule(folder: &Folder) -> Option<Replicates> {
 fn cut_to_whole_rows(folder: &Folder, before: &Manifest) -> Result<bool, Error> {
     let plan = Plan::load(&folder.path().join(EXPERIMENT), Instead::default()).ok();
     let Some(plan) = plan.filter(|plan| plan.hash == before.scenario_hash) else { return Ok(false) };
+    let plan = stored::with_stored_columns(&plan, folder.path())?.unwrap_or(plan);
     let shard = before.sweep.as_ref().and_then(|sweep| Shard::parse(sweep.shard.as_ref()?).ok());
     let mut schedule = Schedule::new(&plan, shard);
     Rows::open(folder.path(), sweep::layout(&plan), &mut |run| schedule.accept(run)).map(|_| true)

@@ -1,11 +1,13 @@
 //! The folders of the parts of a sweep: all there, all finished, all of the same sweep.
 
 use crate::error::{Error, refusal};
+use crate::experiment::{origin, stored};
 use crate::folder::{Manifest, SHARDS, State};
 use crate::plan::{EXPERIMENT, Plan, Shard};
-use crate::runs::MODEL_VERSION;
 use folkmoot_base::text::quoted;
 use rayon::prelude::*;
+use std::borrow::Cow;
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 /// Parts that fit together.
@@ -45,22 +47,21 @@ impl Parts {
             return Err(refusal(&folders[0], "no part", "the parts of a sweep", hint));
         };
         for (folder, manifest, other) in &self.found {
-            let same = manifest.scenario_hash == first.scenario_hash
-                && manifest.replicates == first.replicates
-                && manifest.model_version == first.model_version
-                && other.of == shard.of;
-            if !same {
-                let hint = "take it out, or run it again with the same experiment and `--force`";
+            if manifest.model() != first.model() {
+                let expected = format!("a shard of {}, like {}", first.describe_model(), self.folder(0).display());
+                let hint = "one table never mixes two models: run all shards with one build, into a new folder with `--out DIR`";
+                return Err(refusal(folder, format!("a shard of {}", manifest.describe_model()), expected, hint));
+            }
+            if manifest.scenario_hash != first.scenario_hash || manifest.replicates != first.replicates || other.of != shard.of {
+                let hint = match first.is_current_model() {
+                    true => "take it out, or run it again with the same experiment and `--force`",
+                    false => "take it out",
+                };
                 let expected = format!("a part of the same sweep as {}", self.found[0].0.display());
                 return Err(refusal(folder, "a part of another", expected, hint));
             }
         }
         self.refuse_missing(&folders[0], shard.of)?;
-        if first.model_version != MODEL_VERSION {
-            let found = format!("parts of model version {}", first.model_version);
-            let hint = format!("version {} merges them, or run them again with this one and `--force`", first.model_version);
-            return Err(refusal(&folders[0], found, format!("version {MODEL_VERSION}"), hint));
-        }
         let fit: Vec<_> = self.found.par_iter().map(|(folder, manifest, _)| manifest.fits(folder)).collect();
         let fit = fit.into_iter().collect::<Result<Vec<bool>, Error>>()?;
         for (at, (folder, manifest, part)) in self.found.iter().enumerate() {
@@ -73,7 +74,7 @@ impl Parts {
             };
             let part = part.word();
             let hint = format!("`{} --shard {part}` runs it", self.line());
-            return Err(refusal(folder, format!("part {part}{what}"), "each part once and finished", hint));
+            return Err(refusal(folder, format!("part {part}{what}"), "each part once and finished", self.with_build(hint)));
         }
         Ok(())
     }
@@ -91,7 +92,27 @@ impl Parts {
                 (format!("no parts {} and {last} of {of}", before.join(", ")), hint)
             }
         };
-        Err(refusal(place, found, "each part once and finished", hint))
+        Err(refusal(place, found, "each part once and finished", self.with_build(hint)))
+    }
+
+    /// Adds to a hint about running shards which build it takes, if this one simulates another model.
+    fn with_build(&self, hint: String) -> String {
+        let first = self.manifest();
+        if first.is_current_model() {
+            return hint;
+        }
+        format!("{hint}, but only with {}: the shards are results of {}", first.describe_build(), first.describe_model())
+    }
+
+    /// The manifest of the first shard.
+    pub fn manifest(&self) -> &Manifest {
+        &self.found[0].1
+    }
+
+    /// The distinct commits that wrote the shards, in shard order.
+    pub fn commits(&self) -> Vec<&str> {
+        let mut seen = BTreeSet::new();
+        self.found.iter().map(|(_, manifest, _)| manifest.short_commit()).filter(|commit| seen.insert(*commit)).collect()
     }
 
     /// Refuses a result folder that is one of the parts: it would be replaced by what is made of it.
@@ -133,18 +154,23 @@ impl Parts {
         self.found.iter().map(|(folder, _, _)| folder.join(name)).collect()
     }
 
-    /// Gives a plan that was read from the copy its name back, and makes sure that it is the same.
+    /// Adapts a plan that was read from [`Parts::experiment`] to the shards: their name and columns, and their points and run ids if
+    /// another model produced them.
     ///
     /// # Errors
     /// When the copy no longer means what was run.
     pub fn fit(&self, plan: &mut Plan) -> Result<(), Error> {
         let (folder, manifest, _) = &self.found[0];
         plan.name = manifest.name.clone();
-        if plan.hash == manifest.scenario_hash {
-            return Ok(());
+        if !manifest.is_current_model() {
+            stored::take_stored_points(plan, folder, manifest)?;
+        } else if plan.hash != manifest.scenario_hash {
+            return Err(origin::changed_inputs(folder));
         }
-        let hint = "files that the scenario takes from elsewhere must lie beside its copy";
-        Err(refusal(folder, "an experiment that means others", "the points that were run", hint))
+        if let Cow::Owned(stored) = stored::for_writing(plan, folder, manifest)? {
+            *plan = stored;
+        }
+        Ok(())
     }
 }
 

@@ -55,7 +55,7 @@ pub use story::{RunValues, Story};
 
 use self::page::Page;
 use super::survey::Survey;
-use super::{Chart, Picture};
+use super::{Chart, Picture, Plots};
 use crate::error::Error;
 use crate::folder::Folder;
 use rayon::ThreadPool;
@@ -92,33 +92,36 @@ const PICTURES: [(&str, OfStory); 5] = [
 ///
 /// # Errors
 /// When a picture cannot be drawn or the disk refuses.
-pub fn write_all(folder: &Folder, story: &Story, threads: &ThreadPool) -> Result<(), Error> {
-    let drawn = |(name, of): &(&'static str, OfStory)| {
-        let svg = page::draw(&story.head(), of(story))?;
-        let dots = png::from_svg(&svg)?;
-        Ok((*name, svg, dots))
-    };
-    let all: Vec<Result<_, Error>> = threads.install(|| PICTURES.par_iter().map(drawn).collect());
-    let write = |(name, svg, dots): (&str, String, Vec<u8>)| write(folder, name, &svg, &dots);
+pub fn write_all(folder: &Folder, story: &Story, threads: &ThreadPool, plots: Plots) -> Result<(), Error> {
+    let draw = |(_, of): &(&str, OfStory)| render(plots, || page::draw(&story.head(), of(story)).map(Some));
+    let all: Vec<Result<Files, Error>> = threads.install(|| PICTURES.par_iter().map(draw).collect());
     // One that fails keeps no other back.
-    all.into_iter().map(|one| one.and_then(write)).fold(Ok(()), Result::and)
+    PICTURES.iter().zip(all).map(|((name, _), files)| write(folder, name, files?)).fold(Ok(()), Result::and)
 }
 
 /// Draws what the levers of a sweep do, where that fits on paper.
 ///
 /// # Errors
 /// When the picture cannot be drawn or the disk refuses.
-pub fn write_levers(folder: &Folder, survey: &Survey) -> Result<(), Error> {
-    let Some(svg) = survey::levers(survey)? else {
-        // A sweep that was extended may have had one.
-        return ["plots/levers.png", "plots/levers.svg"].into_iter().try_for_each(|name| folder.remove(name));
-    };
-    write(folder, "levers", &svg, &png::from_svg(&svg)?)
+pub fn write_levers(folder: &Folder, survey: &Survey, plots: Plots) -> Result<(), Error> {
+    write(folder, "levers", render(plots, || survey::levers(survey))?)
 }
 
-fn write(folder: &Folder, name: &str, svg: &str, dots: &[u8]) -> Result<(), Error> {
-    folder.write(&format!("plots/{name}.png"), dots)?;
-    folder.write(&format!("plots/{name}.svg"), svg.as_bytes())
+/// The extension and content of each file of a plot; `None` for one that is not wanted.
+type Files = [(&'static str, Option<Vec<u8>>); 2];
+
+fn render(plots: Plots, draw: impl FnOnce() -> Result<Option<String>, Error>) -> Result<Files, Error> {
+    let svg = if plots == Plots::None { None } else { draw()? };
+    let png = svg.as_deref().filter(|_| plots == Plots::All).map(png::from_svg).transpose()?;
+    Ok([("png", png), ("svg", svg.map(String::into_bytes))])
+}
+
+/// Writes the files of a plot, and removes those that are not wanted: they would show the results from before the folder was extended.
+fn write(folder: &Folder, name: &str, files: Files) -> Result<(), Error> {
+    files.into_iter().try_for_each(|(extension, content)| {
+        let name = format!("plots/{name}.{extension}");
+        content.map_or_else(|| folder.remove(&name), |content| folder.write(&name, &content))
+    })
 }
 
 #[cfg(test)]

@@ -4,7 +4,7 @@
 
 use super::canvas::FONTS;
 use crate::error::Error;
-use resvg::tiny_skia::{Pixmap, PremultipliedColorU8, Transform};
+use resvg::tiny_skia::{Pixmap, Transform};
 use resvg::usvg::{Options, Tree};
 use std::collections::BTreeSet;
 use std::io::Write;
@@ -71,12 +71,21 @@ fn drawn(tree: &Tree) -> Result<Vec<u8>, png::EncodingError> {
         let mut band = Pixmap::new(width, BAND.min(height - top)).expect("the header was written, so there are dots");
         band.fill(resvg::tiny_skia::Color::WHITE);
         resvg::render(tree, Transform::from_scale(DOTS, DOTS).post_translate(0.0, -(top as f32)), &mut band.as_mut());
-        let paint = |dot: &PremultipliedColorU8| [dot.red(), dot.green(), dot.blue()];
-        rows.write_all(&band.pixels().iter().flat_map(paint).collect::<Vec<u8>>())?;
+        rows.write_all(without_alpha(band.data_mut()))?;
     }
     rows.finish()?;
     writer.finish()?;
     Ok(bytes)
+}
+
+/// Packs opaque RGBA pixels into RGB, in place. A plain loop, because iterators take seconds per plot in the unoptimised test profile.
+fn without_alpha(pixels: &mut [u8]) -> &[u8] {
+    let (mut from, mut to) = (0, 0);
+    while from < pixels.len() {
+        (pixels[to], pixels[to + 1], pixels[to + 2]) = (pixels[from], pixels[from + 1], pixels[from + 2]);
+        (from, to) = (from + 4, to + 3);
+    }
+    &pixels[..to]
 }
 
 #[cfg(test)]

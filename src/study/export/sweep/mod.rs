@@ -12,6 +12,7 @@ mod summaries;
 pub(super) use summaries::tell;
 pub use summaries::{SweepSummary, read_back};
 
+use super::Plots;
 use crate::error::Error;
 use crate::folder::columns::OF_SUMMARY;
 use crate::folder::{Folder, Layout, RAW, Rows, SEED, SERIES, Stem, column_names, csv_cell, layout, raw, summary, table};
@@ -27,7 +28,8 @@ pub fn layout(plan: &Plan) -> Layout {
     let header = layout::header(&plan.columns, &commas(&axes));
     let dated = plan.dated.iter().map(|&column| plan.columns[column].id.clone()).collect();
     let n_stage_values = if plan.counts_stages { StageLedger::n_values(&plan.base) } else { 0 };
-    Layout { n_stage_values, ..Layout::new(plan.points.iter().map(stem).collect(), plan.columns.len(), dated, header) }
+    let layout = Layout::new(plan.points.iter().map(stem).collect(), plan.columns.len(), dated, header);
+    Layout { n_stage_values, model_version: plan.model_version.clone(), ..layout }
 }
 
 fn commas(cells: &[String]) -> String {
@@ -65,6 +67,8 @@ pub struct Ending<'e> {
     pub threads: &'e ThreadPool,
     /// Whether the course of every run is wanted.
     pub raw: bool,
+    /// Which plot files to write.
+    pub plots: Plots,
 }
 
 /// Writes the course of every run if it is wanted, and takes away what an earlier sweep may have left of it; `order` holds the point
@@ -84,7 +88,7 @@ pub fn finish_raw(ending: &Ending, rows: &Rows, order: &[u32]) -> Result<(), Err
 /// # Errors
 /// When the sidecar cannot be read or the disk refuses. Each file is then either as it was or whole.
 pub fn finish(ending: &Ending, rows: &Rows, order: &[u32]) -> Result<SweepSummary, Error> {
-    let Ending { folder, plan, command, threads, .. } = *ending;
+    let Ending { folder, plan, command, threads, plots, .. } = *ending;
     let (told, hashed) = threads.install(|| rayon::join(|| tell(plan, rows, order, threads), || folder.hash_runs()));
     let told = told?;
     hashed?;
@@ -96,9 +100,10 @@ pub fn finish(ending: &Ending, rows: &Rows, order: &[u32]) -> Result<SweepSummar
     }
     finish_raw(ending, rows, order)?;
     #[cfg(feature = "plots")]
-    let undrawn = super::plot::write_levers(folder, &super::survey::Survey::of_sweep(plan, &told, command, rows.counts())).err();
+    let undrawn =
+        super::plot::write_levers(folder, &super::survey::Survey::of_sweep(plan, &told, command, rows.counts()), plots).err();
     #[cfg(not(feature = "plots"))]
-    let (_, undrawn) = (command, None);
+    let (_, _, undrawn) = (command, plots, None);
     Ok(SweepSummary { undrawn, ..told })
 }
 

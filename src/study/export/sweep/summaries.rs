@@ -26,12 +26,29 @@ pub struct SweepSummary {
     pub undrawn: Option<Error>,
 }
 
+impl SweepSummary {
+    /// Rearranges a summary of the columns of `stored` to those of `asked`. A metric that is not stored has no value.
+    pub(crate) fn with_columns(mut self, stored: &Plan, asked: &Plan) -> SweepSummary {
+        let places: Vec<Option<usize>> = asked.columns.iter().map(|column| stored.column(&column.id)).collect();
+        for answers in &mut self.points {
+            *answers = places.iter().map(|place| place.map_or_else(Statistics::default, |place| answers[place])).collect();
+        }
+        let reported = |column: &usize| match stored.reported.iter().position(|place| Some(*place) == places[*column]) {
+            Some(at) => self.sights[at].clone(),
+            None => sights(&vec![None; self.settings.len()], None, LEVEL, |_, _| None),
+        };
+        SweepSummary { sights: asked.reported.iter().map(reported).collect(), ..self }
+    }
+}
+
 /// What a sweep says, from its rows; `order` holds the point of each. Columns are worked off side by side, which changes nothing.
 ///
 /// # Errors
 /// When the rows cannot be read.
 pub fn tell(plan: &Plan, rows: &Rows, order: &[u32], threads: &ThreadPool) -> Result<SweepSummary, Error> {
-    let columns = |places: &[usize]| -> Vec<(usize, &Column)> { places.iter().map(|&at| (at, &plan.columns[at])).collect() };
+    let columns = |places: &[usize]| -> Vec<(usize, &Column)> {
+        places.iter().filter_map(|&at| Some((at, plan.columns.get(at)?))).collect()
+    };
     let mut pools: Vec<Decisiveness> =
         plan.points.iter().map(|point| Decisiveness::new(&point.scenario, columns(&point.places))).collect();
     pooled::look(rows, &mut pools, |row| order[row] as usize)?;

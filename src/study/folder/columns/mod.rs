@@ -80,7 +80,12 @@ type Row = [String; 7];
 
 /// The table for a scenario; `raw` says whether the course of every run is kept.
 pub fn columns(scenario: &Scenario, raw: bool) -> Vec<u8> {
-    let (mut rows, columns) = (vec![HEADER.map(str::to_owned)], Columns::of(scenario));
+    columns_of_runs(scenario, &Columns::of(scenario).all().cloned().collect::<Vec<Column>>(), raw)
+}
+
+/// The table for runs of a scenario that record these metrics.
+pub(crate) fn columns_of_runs(scenario: &Scenario, columns: &[Column], raw: bool) -> Vec<u8> {
+    let mut rows = vec![HEADER.map(str::to_owned)];
     for (file, part) in [(RUNS, OF_RUNS), (SERIES, OF_SERIES), (SUMMARY, OF_SUMMARY), (TIMING, OF_TIMING)] {
         rows.extend(fixed(file, part));
     }
@@ -89,9 +94,9 @@ pub fn columns(scenario: &Scenario, raw: bool) -> Vec<u8> {
     if !scenario.without.is_empty() {
         rows.extend(fixed(WITHOUT, OF_WITHOUT));
     }
-    rows.extend(columns.all().map(metric));
+    rows.extend(columns.iter().map(metric));
     if raw {
-        rows.extend(courses(columns.series()));
+        rows.extend(courses(columns.iter().filter(|column| column.has_series())));
     }
     table::csv(rows)
 }

@@ -1,0 +1,116 @@
+//! Which format a result folder has, and which model produced its rows.
+
+use super::Manifest;
+use crate::error::{Error, refusal};
+use crate::runs::MODEL_VERSION;
+use std::path::Path;
+
+/// The format of the result folders that this build writes. It reads this format and every earlier one.
+///
+/// | format | manifest |
+/// |---|---|
+/// | 0 | one hash over all files |
+/// | 1 | adds `files`, a hash for each file |
+/// | 2 | adds `format_version`; `model_version` identifies the model |
+pub const FORMAT_VERSION: u32 = 2;
+
+/// The release of format 0. It called its model 0.1.0, but its results differ from those of model 0.1.0.
+const FORMAT_0_COMMIT: &str = "1af6806";
+
+/// The release of format 1, which defines model 0.1.0.
+const FORMAT_1_COMMIT: &str = "867b4b4";
+
+/// The commit of a program that was built outside a repository.
+const UNKNOWN: &str = "unknown";
+
+impl Manifest {
+    /// The folder's format; see [`FORMAT_VERSION`].
+    pub fn format(&self) -> u32 {
+        self.format_version.unwrap_or(u32::from(self.files.is_some()))
+    }
+
+    /// Whether this build simulates the model that produced the folder's rows.
+    pub fn is_current_model(&self) -> bool {
+        self.model() == (MODEL_VERSION, None)
+    }
+
+    /// Identifies the model: its version, and the commit too where the version was not yet maintained.
+    pub(crate) fn model(&self) -> (&str, Option<&str>) {
+        let is_versioned = match self.format() {
+            0 => false,
+            1 => self.commit.starts_with(FORMAT_1_COMMIT) || self.commit == UNKNOWN,
+            _ => !self.commit.starts_with(FORMAT_0_COMMIT),
+        };
+        (&self.model_version, (!is_versioned).then(|| self.short_commit()))
+    }
+
+    /// The first seven digits of the commit that wrote the folder, or `unknown`.
+    pub fn short_commit(&self) -> &str {
+        self.commit.get(..7).unwrap_or(&self.commit)
+    }
+
+    /// Names the model and the commit for messages, such as `model version 0.1.0 (commit 867b4b4)`.
+    pub fn describe_model(&self) -> String {
+        match self.model() {
+            (version, None) => format!("model version {version} (commit {})", self.short_commit()),
+            (version, Some(commit)) => format!("an earlier model (commit {commit}, which also used the model version {version})"),
+        }
+    }
+
+    /// Names the build that simulates the folder's model, for hints.
+    pub fn describe_build(&self) -> String {
+        match self.short_commit() {
+            UNKNOWN => "the build of folkmoot that wrote it".to_owned(),
+            commit => format!("folkmoot built from commit {commit}"),
+        }
+    }
+
+    /// The error for a request that needs the folder's own model; `action` completes "Use that build to ...".
+    pub fn model_mismatch(&self, folder: &Path, action: &str) -> Error {
+        let hint = format!("this build simulates a different model. Use {} to {action}", self.describe_build());
+        let expected = format!("results of model version {MODEL_VERSION}");
+        refusal(folder, format!("results of {}", self.describe_model()), expected, hint)
+    }
+
+    /// The error for adding runs to a folder of another model.
+    pub(crate) fn cannot_resume(&self, folder: &Path) -> Error {
+        self.model_mismatch(folder, "add runs to this folder, or start a new one with `--out DIR`; the stored rows stay readable")
+    }
+}
+
+/// Rejects the manifest of a format newer than this build's, whatever else it contains.
+pub(super) fn ensure_readable(path: &Path, manifest: &serde_json::Value) -> Result<(), Error> {
+    let Some(format) = manifest["format_version"].as_u64().filter(|format| *format > u64::from(FORMAT_VERSION)) else {
+        return Ok(());
+    };
+    let found = format!("format {format} (commit {})", manifest["commit"].as_str().unwrap_or(UNKNOWN));
+    Err(refusal(path, found, format!("a result folder of format {FORMAT_VERSION} or earlier"), "upgrade folkmoot to read it"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::runs::Identity;
+    use folkmoot_model::scenario::{PRESETS, Scenario};
+
+    #[test]
+    fn folders_without_a_format_version_are_recognised_by_their_commit() {
+        let scenario = Scenario::parse("partnership", PRESETS[0].text).expect("a shipped scenario");
+        let new = Manifest::new(&scenario, &Identity::of(&scenario.resolved), "", 1);
+        for (format, commit, model) in [
+            (0, "1af6806ab20c", Some("1af6806")),
+            (0, "unknown", Some("unknown")),
+            (1, "867b4b4e3932", None),
+            (1, "867b4b4e3932 with changes", None),
+            (1, "unknown", None),
+            (1, "0123456789ab", Some("0123456")),
+            (2, "0123456789ab", None),
+            (2, "1af6806ab20c", Some("1af6806")),
+        ] {
+            let (format_version, files) = (new.format_version.filter(|_| format == 2), new.files.clone().filter(|_| format > 0));
+            let manifest = Manifest { format_version, files, commit: commit.to_owned(), ..new.clone() };
+            assert_eq!((manifest.format(), manifest.model().1), (format, model), "{commit}");
+            assert_eq!(manifest.is_current_model(), model.is_none(), "{commit}");
+        }
+    }
+}

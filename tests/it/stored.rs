@@ -1,0 +1,258 @@
+//! Result folders that other builds wrote: those of earlier releases, kept in `tests/releases`, and those with other metrics.
+
+use crate::cli::{Place, assert_same, code, stderr, stdout};
+use folkmoot::experiment::Conclusion;
+use folkmoot::experiment::How;
+use folkmoot::experiment::sweep::{SweepRequest, sweep};
+use folkmoot::plan::{Instead, Plan};
+use folkmoot::runs::{MODEL_VERSION, sha256};
+use serde_json::Value;
+use std::fs;
+use std::path::Path;
+use std::sync::atomic::{AtomicBool, Ordering};
+
+/// Each release, and the version of its model if it had one.
+const RELEASES: [(&str, Option<&str>); 2] = [("1af6806", None), ("867b4b4", Some("0.1.0"))];
+
+fn copy(from: &Path, to: &Path) {
+    fs::create_dir_all(to).expect("a folder can be made");
+    for entry in fs::read_dir(from).expect("the fixture is there").map(|entry| entry.expect("readable")) {
+        match entry.path().is_dir() {
+            true => copy(&entry.path(), &to.join(entry.file_name())),
+            false => drop(fs::copy(entry.path(), to.join(entry.file_name())).expect("it can be copied")),
+        }
+    }
+}
+
+fn release(commit: &str) -> Place {
+    let place = Place::new();
+    copy(&Path::new("tests/releases").join(commit), &place.path(""));
+    place
+}
+
+/// Runs a command line and returns all that it prints.
+#[track_caller]
+fn exits(place: &Place, line: &str, expected: i32) -> String {
+    let done = place.folkmoot(&line.split(' ').collect::<Vec<_>>());
+    let said = stdout(&done) + &stderr(&done);
+    assert_eq!(code(&done), expected, "{line}\n{said}");
+    said
+}
+
+fn read(place: &Place, file: &str) -> String {
+    fs::read_to_string(place.path(file)).unwrap_or_else(|error| panic!("{file}: {error}"))
+}
+
+fn first_run(place: &Place, folder: &str) -> String {
+    read(place, &format!("{folder}/runs.csv")).lines().nth(1).expect("there is a row")[..16].to_owned()
+}
+
+#[test]
+fn the_tables_of_every_release_are_read_and_its_shards_merged() {
+    for (commit, _) in RELEASES {
+        let place = release(commit);
+        exits(&place, "merge sharded", 0);
+        for file in ["runs.csv", "points.csv"] {
+            assert_eq!(read(&place, &format!("sharded/{file}")), read(&place, &format!("sweep/{file}")), "{commit} {file}");
+        }
+        let [merged, stored] = ["sharded", "sweep"].map(|folder| exits(&place, &format!("summarize {folder} --json"), 0));
+        assert_eq!(merged.replace("sharded", "sweep"), stored);
+        assert!(!exits(&place, "summarize run", 0).contains("warning"));
+        if cfg!(feature = "plots") {
+            exits(&place, "plot sweep --kind intervals", 0);
+        }
+    }
+}
+
+#[test]
+fn a_retired_key_loads_with_a_warning() {
+    let place = release("1af6806");
+    let said = exits(&place, "run run/scenario.toml --replicates 1 --out again --plots none", 0);
+    assert_eq!(said.matches("warning: the key `review_every` is retired and has no effect").count(), 3, "{said}");
+    assert!(!read(&place, "again/scenario.toml").contains("review_every"));
+}
+
+#[test]
+fn runs_of_a_release_are_repeated_and_resumed_only_by_its_own_model() {
+    for (commit, model) in RELEASES {
+        let place = release(commit);
+        exits(&place, "merge sharded", 0);
+        let lines = [
+            "verify run".to_owned(),
+            "verify sweep".to_owned(),
+            "verify sharded".to_owned(),
+            "verify interrupted".to_owned(),
+            format!("replay {} run", first_run(&place, "run")),
+            format!("replay {} sweep --trace", first_run(&place, "sweep")),
+            "run partnership.toml --replicates 5 --resume --out run".to_owned(),
+            "sweep w.toml --replicates 20 --resume --out interrupted".to_owned(),
+            "sweep w.toml --shard 0/2 --out sharded".to_owned(),
+        ];
+        let before = place.results("");
+        if model == Some(MODEL_VERSION) {
+            lines.iter().for_each(|line| drop(exits(&place, line, 0)));
+            for table in ["run/runs.csv", "interrupted/runs.csv"] {
+                let (before, now) = (&before[table], read(&place, table));
+                assert!(now.len() > before.len() && now.as_bytes().starts_with(before), "{table}");
+            }
+            continue;
+        }
+        for line in lines.iter().map(String::as_str).chain(["run partnership.toml --out run"]) {
+            let said = exits(&place, line, 2);
+            assert!(said.contains(&format!("(commit {commit}")), "{line}\n{said}");
+            assert!(
+                !said.contains("--force") && !said.to_lowercase().contains("changed") && !said.contains('…'),
+                "{line}\n{said}"
+            );
+        }
+        assert_same(&place.results(""), &before);
+        assert!(exits(&place, "summarize interrupted", 0).contains("warning: only 3 of 80 runs are used"));
+    }
+}
+
+#[test]
+fn shards_of_two_releases_are_never_mixed() {
+    let place = release("867b4b4");
+    copy(Path::new("tests/releases/1af6806/sharded/shards/1-of-2"), &place.path("old"));
+    let said = exits(&place, "merge sharded/shards/0-of-2 old --out mixed", 2);
+    assert!(said.contains("commit 1af6806") && said.contains("commit 867b4b4") && !said.contains("--force"), "{said}");
+    assert!(!place.path("mixed").exists());
+}
+
+#[test]
+fn a_folder_of_a_newer_format_asks_for_an_upgrade() {
+    let place = release("867b4b4");
+    fs::write(place.path("run/manifest.json"), r#"{"made_by": "folkmoot", "format_version": 99, "commit": "abc"}"#)
+        .expect("writable");
+    let said = exits(&place, "summarize run", 2);
+    assert!(said.contains("found format 99 (commit abc)") && said.contains("upgrade"), "{said}");
+}
+
+/// Metrics that the simulated older build lacks: reported ones, one that is pooled over runs, and the last column.
+const NEW_METRICS: [&str; 5] = ["delay_median_days", "decisive_share_top", "survived", "power_imbalance", "decisions_strategy"];
+
+/// A table without the columns and rows of [`NEW_METRICS`]; `skip` cells of a row come before the metric's id.
+fn without_new_metrics(table: &str, skip: usize) -> String {
+    let rows = table.lines().map(|line| line.split(',').collect::<Vec<&str>>());
+    let header = rows.clone().next().expect("there is a header");
+    let is_old = |name: Option<&&str>| name.is_none_or(|name| !NEW_METRICS.contains(name));
+    let kept = rows.filter(|row| is_old(row.get(skip))).map(|row| {
+        let cells = row.iter().enumerate().filter(|(at, _)| is_old(header.get(*at))).map(|(_, cell)| *cell);
+        cells.collect::<Vec<&str>>().join(",") + "\n"
+    });
+    kept.collect()
+}
+
+/// Rewrites the tables of a finished folder, and their hashes in its manifest.
+fn rewrite(place: &Place, folder: &str, edit: impl Fn(&str, &str) -> String) {
+    let mut manifest = place.manifest(folder);
+    let mut list = String::new();
+    for (name, hash) in manifest["files"].as_object_mut().expect("it is finished") {
+        let file = format!("{folder}/{name}");
+        let text = edit(name, &read(place, &file));
+        *hash = sha256(text.as_bytes()).into();
+        list += &format!("{}  {name}\n", sha256(text.as_bytes()));
+        fs::write(place.path(&file), text).expect("it can be written");
+    }
+    manifest["result_hash"] = sha256(list.as_bytes()).into();
+    fs::write(place.path(folder).join("manifest.json"), manifest.to_string()).expect("it can be written");
+}
+
+/// Makes a finished folder look as if [`NEW_METRICS`] had not existed; `axes` is the number of cells before a summary's metric.
+fn age(place: &Place, folder: &str, axes: usize) {
+    rewrite(place, folder, |name, text| match name {
+        "runs.csv" => without_new_metrics(text, 0),
+        "summary.csv" => without_new_metrics(text, axes),
+        "columns.csv" | "series.csv" => without_new_metrics(text, 1),
+        _ => text.to_owned(),
+    });
+}
+
+fn with_experiment(windows: &str) -> Place {
+    let place = Place::new();
+    write_experiment(&place, windows);
+    place
+}
+
+fn write_experiment(place: &Place, windows: &str) {
+    let lever = format!("\"decisions.operational.route.review.optimistic.window\" = [{windows}]");
+    let text = format!("schema = 1\nquestion = \"?\"\nscenario = \"small.toml\"\nreplicates = 2\n[levers]\n{lever}\n");
+    fs::write(place.path("w.toml"), text).expect("it can be written");
+}
+
+#[test]
+fn runs_without_a_new_metric_keep_their_columns() {
+    let place = Place::new();
+    exits(&place, "run small.toml --replicates 2 --out old", 0);
+    exits(&place, "run small.toml --replicates 4 --out new", 0);
+    let summary = |line: &str| serde_json::from_str::<Value>(exits(&place, line, 0).lines().next().expect("it prints JSON"));
+    let all = summary("run small.toml --replicates 2 --out old --resume --json").expect("it is JSON");
+    age(&place, "old", 0);
+    assert!(exits(&place, "verify old", 0).contains("2 of 2 made again (seed 0): the same bytes"));
+    assert!(exits(&place, &format!("replay {} old", first_run(&place, "old")), 0).contains("byte for byte"));
+    let fewer = summary("run small.toml --replicates 2 --out old --resume --json").expect("it is JSON");
+    for (id, value) in all["metrics"].as_object().expect("metrics by id") {
+        assert_eq!(fewer["metrics"].get(id), Some(value).filter(|_| !NEW_METRICS.contains(&id.as_str())), "{id}");
+    }
+    exits(&place, "run small.toml --replicates 4 --out old --resume", 0);
+    assert_eq!(["old", "new"].map(|out| read(&place, &format!("{out}/without.csv")).contains(",survived,")), [false, true]);
+    age(&place, "new", 0);
+    for table in ["runs.csv", "summary.csv", "series.csv", "columns.csv"] {
+        assert_eq!(read(&place, &format!("old/{table}")), read(&place, &format!("new/{table}")), "{table}");
+    }
+}
+
+#[test]
+fn a_sweep_without_a_new_metric_is_merged_and_extended_with_its_columns() {
+    let place = with_experiment(r#""1 day", "7 days""#);
+    for number in 0..2 {
+        exits(&place, &format!("sweep w.toml --shard {number}/2 --out old"), 0);
+        age(&place, &format!("old/shards/{number}-of-2"), 2);
+    }
+    exits(&place, "merge old", 0);
+    exits(&place, "verify old", 0);
+    assert!(exits(&place, "sweep w.toml --resume --out old", 0).contains("complete before"));
+    write_experiment(&place, r#""1 day", "3 days", "7 days""#);
+    let [old, new] =
+        ["old", "new"].map(|out| exits(&place, &format!("sweep w.toml --replicates 3 --resume --json --out {out}"), 0));
+    let [old, new] = [old, new].map(|said| serde_json::from_str::<Value>(said.lines().next().expect("JSON")).expect("JSON"));
+    assert_eq!(old["points"][1]["metrics"]["harm_passed_share"], new["points"][1]["metrics"]["harm_passed_share"]);
+    assert!(old["points"][1]["metrics"]["delay_median_days"]["mean"].is_null(), "{old}");
+    age(&place, "new", 2);
+    for table in ["runs.csv", "summary.csv", "columns.csv"] {
+        assert_eq!(read(&place, &format!("old/{table}")), read(&place, &format!("new/{table}")), "{table}");
+    }
+}
+
+#[test]
+fn an_interrupted_sweep_without_a_new_metric_keeps_its_rows() {
+    let place = with_experiment(r#""1 day", "7 days""#);
+    exits(&place, "sweep w.toml --out old", 0);
+    age(&place, "old", 2);
+    let plan = Plan::load(&place.path("w.toml"), Instead { seed: None, replicates: Some(20) }).expect("it is valid");
+    let out = place.path("old");
+    let how = How { mode: folkmoot::folder::Mode::Resume, ..How::plainly("folkmoot sweep w.toml", &out) };
+    let request = SweepRequest { plan: &plan, shard: None, parts: None, how };
+    let (stop, mut seen) = (AtomicBool::new(false), 0);
+    let stopped = sweep(&request, &stop, &mut |_| {
+        seen += 1;
+        stop.store(seen > 6, Ordering::Relaxed);
+    });
+    let Ok(Conclusion::Stopped(there)) = stopped else { panic!("it was not stopped") };
+    exits(&place, "sweep w.toml --replicates 20 --resume --out old", 0);
+    assert_eq!(place.manifest("old")["parts"][2]["from"], there.total());
+    exits(&place, "sweep w.toml --replicates 20 --out new", 0);
+    assert_eq!(read(&place, "old/runs.csv"), without_new_metrics(&read(&place, "new/runs.csv"), 0));
+}
+
+#[test]
+fn a_metric_of_a_newer_build_is_skipped_by_verify_and_stops_resume() {
+    let place = Place::new();
+    exits(&place, "run small.toml --replicates 2 --out run", 0);
+    rewrite(&place, "run", |_, text| text.replace(",backlog,", ",future_metric,"));
+    exits(&place, "verify run", 0);
+    let before = place.results("run");
+    let said = exits(&place, "run small.toml --replicates 3 --resume --out run", 2);
+    assert!(said.contains("found the metric `future_metric`") && !said.contains("--force"), "{said}");
+    assert_same(&place.results("run"), &before);
+}
