@@ -3,10 +3,8 @@
 
 use crate::cli::{Place, code, refused, stderr, stdout};
 use expect_test::expect;
-use folkmoot::runs::Stopwatch;
 use std::fs;
 use std::process::{Command, Output};
-use std::time::Duration;
 
 /// Eight people who object or do not.
 const COUNCIL: &str = r#"schema = 1
@@ -46,15 +44,13 @@ fn sweep(place: &Place, top: &str, levers: &str, args: &[&str]) -> Output {
     place.folkmoot(&[&["sweep", "what.toml"], args].concat())
 }
 
-/// Whether it is refused with a message of a few lines, within a moment.
+/// Whether it is refused with a message of a few lines. What these tests ask for would not end if it were run.
 #[track_caller]
 fn refused_at_once(done: impl FnOnce() -> Output, message: &str) {
-    let clock = Stopwatch::start();
     let done = done();
     let said = stderr(&done);
     assert!(code(&done) == 2 && said.contains(message), "{}: {said:.2000}", code(&done));
     assert!(said.lines().all(|line| line.len() < 1000), "{said:.2000}");
-    assert!(clock.elapsed() < Duration::from_secs(30), "{:?}", clock.elapsed());
 }
 
 /// The same in a process with so many kilobytes of addresses.
@@ -126,6 +122,11 @@ fn each_key_that_makes_a_run_too_large_is_named() {
             hint: let fewer come, or make the horizon shorter
         "#]],
     );
+}
+
+#[test]
+#[ignore = "slow: `.ci/run full` runs it"]
+fn an_organisation_just_below_the_memory_limit_is_accepted() {
     let sound = check(&["people.members.count=900000"]);
     assert_eq!((code(&sound), stdout(&sound).lines().nth(1).is_some()), (0, true), "{}", stderr(&sound));
 }

@@ -330,13 +330,20 @@ fn a_comparison_that_is_interrupted_or_killed_goes_on_to_the_same_words() {
     assert!(!Path::new(&other).join("compare.partial").exists());
 }
 
+#[cfg(target_os = "linux")]
 #[test]
 #[cfg_attr(not(unix), ignore = "sends a Unix signal")]
 fn an_interrupted_comparison_without_a_folder_says_that_nothing_is_kept() {
     let mut command = Command::new(env!("CARGO_BIN_EXE_folkmoot"));
     command.args(["compare", PARTNERSHIP, "--with", ONE_DAY, "--replicates", "1000000"]);
-    let child = command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("the program starts");
-    std::thread::sleep(Duration::from_millis(1500));
+    let mut child = command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("the program starts");
+    let status = format!("/proc/{}/status", child.id());
+    let catches_sigint = || {
+        let status = fs::read_to_string(&status).unwrap_or_default();
+        let mask = status.lines().find_map(|line| u64::from_str_radix(line.strip_prefix("SigCgt:")?.trim(), 16).ok());
+        mask.is_some_and(|mask| mask & 0b10 != 0)
+    };
+    crate::cli::Place::new().wait_for(&mut child, catches_sigint);
     crate::cli::signal("INT", &child);
     let output = child.wait_with_output().expect("it ends");
     let said = String::from_utf8_lossy(&output.stderr).into_owned();

@@ -1,4 +1,4 @@
-//! What the README shows is what the program does. `UPDATE_EXPECT=1 cargo test --release --locked --test it readme` writes the
+//! What the README shows is what the program does. `UPDATE_EXPECT=1 cargo test --locked --test it readme` writes the
 //! generated sections anew; nobody edits them by hand.
 
 use expect_test::expect_file;
@@ -10,7 +10,7 @@ use std::process::Command;
 use std::sync::OnceLock;
 
 const RUN: &str = "cargo run --release --locked -- run scenarios/partnership.toml --replicates 200";
-const TEST: &str = "cargo test --release --locked";
+const TEST: &str = "cargo test --locked";
 const COMPARE: &str = "compare scenarios/partnership.toml --with one:adversary.insiders.seats=1 --replicates 50 \
                        --metrics harm_passed_share,good_blocked_share,drained_share,delay_median_days";
 const SWEEP: &str = "sweep scenarios/experiments/window_and_threshold.toml --replicates 50";

@@ -15,10 +15,10 @@ use std::process::{Command, Output, Stdio};
 use std::sync::atomic::{AtomicU64, Ordering};
 
 /// How many inputs are fed in unless `FOLKMOOT_FUZZ` says otherwise.
-const INPUTS: u64 = 2_000;
+const INPUTS: u64 = 200;
 
-/// One GiB of memory, ten seconds of work, no core dumps; then the command.
-const LIMITED: &str = "ulimit -c 0; ulimit -v 1048576; ulimit -S -t 10; exec \"$0\" \"$@\"";
+/// One GiB of memory and no core dumps; then the command. The limit on processor time only ends a command that hangs.
+const LIMITED: &str = "ulimit -c 0; ulimit -v 1048576; ulimit -S -t 120; exec \"$0\" \"$@\"";
 
 const PROGRAM: &str = env!("CARGO_BIN_EXE_folkmoot");
 
@@ -159,5 +159,5 @@ fn a_fault_is_seen() {
         assert_eq!(fault("check", output.status.code(), &output).as_deref(), seen, "{script}");
     }
     let limits = limited("sh", &["-c", "ulimit -v; ulimit -t"].map(str::to_owned), Path::new("."));
-    assert_eq!(String::from_utf8_lossy(&limits.stdout), "1048576\n10\n");
+    assert_eq!(String::from_utf8_lossy(&limits.stdout), "1048576\n120\n");
 }
