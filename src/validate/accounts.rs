@@ -2,8 +2,6 @@
 
 use super::VectorError;
 use super::input::Input;
-use super::live::Unit;
-use folkmoot_base::units::Weight;
 use std::collections::BTreeMap;
 
 /// Accounts by name, with their tokens.
@@ -20,12 +18,5 @@ impl<'v> Accounts<'v> {
     pub fn find(&self, name: &Input<'v>) -> Result<(&'v str, u128), VectorError> {
         let name = name.text()?;
         Ok((name, self.0.get(name).copied().unwrap_or(0)))
-    }
-
-    /// The unit in which their tokens, all together, and these amounts are weights; and all of theirs.
-    pub fn unit(&self, given: &Input, amounts: &[u128]) -> Result<(Unit, Weight), VectorError> {
-        let all: Vec<u128> = self.0.values().chain(amounts).copied().collect();
-        let unit = Unit::of(given, &all)?;
-        Ok((unit, unit.weight(self.0.values().sum())))
     }
 }

@@ -6,13 +6,15 @@ use super::accounts::Accounts;
 use super::exact::long;
 use super::input::Input;
 use super::kinds::Kind;
-use super::live::{Unit, ticks};
+use super::live::{self, ticks};
+use super::narrow;
 use super::trace::Trace;
 use folkmoot_base::rules::deadline::{Early, Late};
+use folkmoot_base::rules::exit::part_of;
 use folkmoot_base::rules::majority::Majority;
-use folkmoot_base::rules::quorum::{Quorum, Rounding};
+use folkmoot_base::rules::quorum::Quorum;
 use folkmoot_base::rules::{Count, Facts, Memory, Rule, Side, Timelock, Verdict, Vote};
-use folkmoot_base::units::{Ratio, Weight};
+use folkmoot_base::units::{Ratio, Ticks, Weight};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
@@ -22,17 +24,14 @@ pub(super) const KINDS: &[Kind] = &[Kind::rule("governor_oz.trace", openzeppelin
 #[derive(Clone, Copy)]
 enum Act<'v> {
     /// A ballot of an account.
-    Vote(&'v str, Weight, Support),
+    Vote(&'v str, u128, usize),
     Queue,
     Execute,
     Cancel,
 }
 
-/// The side of a count that a ballot is added to.
-type Support = fn(&mut Count) -> &mut Side;
-
-const SUPPORT: &[(&str, Support)] =
-    &[("for", |count| &mut count.yes), ("against", |count| &mut count.no), ("abstain", |count| &mut count.abstain)];
+/// Kinds of ballot, and their places in a tally.
+const SUPPORT: &[(&str, usize)] = &[("for", 0), ("against", 1), ("abstain", 2)];
 const ACTS: &[(&str, Act<'static>)] = &[("queue", Act::Queue), ("execute", Act::Execute), ("cancel_by_proposer", Act::Cancel)];
 
 /// As contracts call it.
@@ -48,13 +47,26 @@ enum State {
     Executed,
 }
 
+/// The electorate in which a vote is counted: no rank of its five amounts is higher.
+const RANKS: u64 = 5;
+
+/// What a proposal needs, in tokens.
+struct Thresholds {
+    quorum: u128,
+    /// Builds the governor's kind of quorum from a weight.
+    rule: fn(Weight) -> Quorum,
+    /// Votes in favour that end the vote early.
+    super_quorum: Option<u128>,
+}
+
 /// A proposal in the book of a governor.
 struct Proposal<'v> {
-    vote: Vote,
+    period: Ticks,
+    late: Late,
+    thresholds: Thresholds,
     /// The last moment before ballots are taken.
     snapshot: u64,
-    electorate: Weight,
-    count: Count,
+    tally: [u128; 3],
     memory: Memory,
     voters: BTreeSet<&'v str>,
     /// What it waits in once it is queued; `None` where it is carried out at once.
@@ -67,14 +79,15 @@ struct Proposal<'v> {
 }
 
 impl<'v> Proposal<'v> {
-    fn new(given: &Input, vote: Vote, electorate: Weight) -> Result<Proposal<'v>, VectorError> {
+    fn new(given: &Input, thresholds: Thresholds, late: Late) -> Result<Proposal<'v>, VectorError> {
         let params = given.get("params")?;
         let snapshot = given.get("propose_at")?.whole()?.saturating_add(params.get("voting_delay")?.whole()?);
         Ok(Proposal {
-            vote,
+            period: ticks(params.get("voting_period")?.whole()?),
+            late,
+            thresholds,
             snapshot,
-            electorate,
-            count: Count::default(),
+            tally: [0; 3],
             memory: Memory::default(),
             voters: BTreeSet::new(),
             timelock: params.optional("timelock_delay", Input::whole)?.map(|delay| Timelock::of(ticks(delay))),
@@ -85,10 +98,16 @@ impl<'v> Proposal<'v> {
         })
     }
 
-    fn facts(&self, now: u64) -> Facts<'static> {
-        let everybody = Side { seats: u32::MAX, weight: self.electorate };
+    /// Returns the rule and the facts to put to it, with the tally and the thresholds replaced by their ranks.
+    fn question(&self, now: u64) -> (Vote, Facts<'static>) {
+        let ([yes, no, abstain], Thresholds { quorum, rule, super_quorum }) = (self.tally, &self.thresholds);
+        let [yes, no, not_against, quorum, enough] = narrow::ranks([yes, no, yes + abstain, *quorum, super_quorum.unwrap_or(0)]);
+        let early = super_quorum.map_or(Early::Never, |_| Early::Super(Ratio { num: enough.0, den: RANKS }));
+        let vote = Vote { early, late: self.late, ..Vote::plain(Some(self.period), rule(quorum), Majority::Half) };
+        let count = Count { yes: live::side(yes), no: live::side(no), abstain: live::side(Weight(not_against.0 - yes.0)) };
+        let everybody = Side { seats: u32::MAX, weight: Weight(RANKS) };
         let elapsed = ticks(now.saturating_sub(self.snapshot.saturating_add(1)));
-        Facts { elapsed, count: self.count, memory: self.memory, tabled: false, ..Facts::all_spoken(everybody) }
+        (vote, Facts { elapsed, count, memory: self.memory, tabled: false, ..Facts::all_spoken(everybody) })
     }
 
     fn state(&self, now: u64) -> State {
@@ -101,7 +120,8 @@ impl<'v> Proposal<'v> {
         if now <= self.snapshot {
             return State::Pending;
         }
-        match (self.vote.verdict(&self.facts(now)), self.queued) {
+        let (vote, facts) = self.question(now);
+        match (vote.verdict(&facts), self.queued) {
             (Verdict::Open, _) => State::Active,
             (Verdict::Block | Verdict::Lapse, _) => State::Defeated,
             (Verdict::Pass, None) => State::Succeeded,
@@ -117,11 +137,12 @@ impl<'v> Proposal<'v> {
     fn act(&mut self, now: u64, act: &Act<'v>) -> bool {
         let state = self.state(now);
         match *act {
-            Act::Vote(voter, weight, support) => {
+            Act::Vote(voter, tokens, support) => {
                 let taken = state == State::Active && self.voters.insert(voter);
                 if taken {
-                    support(&mut self.count).add(weight);
-                    self.memory = self.vote.remember(&self.facts(now)).unwrap_or(self.memory);
+                    self.tally[support] += tokens;
+                    let (vote, facts) = self.question(now);
+                    self.memory = vote.remember(&facts).unwrap_or(self.memory);
                 }
                 taken
             }
@@ -133,7 +154,7 @@ impl<'v> Proposal<'v> {
             Act::Execute => {
                 let waited = |timelock: &Timelock| {
                     let elapsed = ticks(now - self.queued.unwrap_or(now));
-                    state == State::Queued && timelock.verdict(&Facts { elapsed, ..self.facts(now) }) == Verdict::Pass
+                    state == State::Queued && timelock.verdict(&Facts { elapsed, ..self.question(now).1 }) == Verdict::Pass
                 };
                 let taken = self.timelock.as_ref().map_or(state == State::Succeeded, waited);
                 self.executed |= taken;
@@ -148,18 +169,17 @@ impl<'v> Proposal<'v> {
     }
 
     /// Leads it through everything that happens to it.
-    fn lead(&mut self, given: &Input<'v>, accounts: &Accounts<'v>, unit: Unit) -> Result<Value, VectorError> {
+    fn lead(&mut self, given: &Input<'v>, accounts: &Accounts<'v>) -> Result<Value, VectorError> {
         let acts = Trace::read(given, |event| match event.find("op") {
             Some(op) => op.word(ACTS),
             None => {
-                let (voter, weight) = accounts.find(&event.get("voter")?)?;
-                Ok(Act::Vote(voter, unit.weight(weight), event.get("support")?.word(SUPPORT)?))
+                let (voter, tokens) = accounts.find(&event.get("voter")?)?;
+                Ok(Act::Vote(voter, tokens, event.get("support")?.word(SUPPORT)?))
             }
         })?;
         let left = acts.lead(self, Proposal::act, |proposal, now| json!(format!("{:?}", proposal.state(now))));
-        let Count { yes, no, abstain } = self.count;
-        let [yes, no, abstain] = [yes, no, abstain].map(|side| long(unit.tokens(side.weight)));
-        let length = self.vote.wakes_after(self.memory).map_or(0, |length| length.0.into());
+        let [yes, no, abstain] = self.tally.map(long);
+        let length = self.question(0).0.wakes_after(self.memory).map_or(0, |length| length.0.into());
         Ok(json!({
             "states": left.seen,
             "tally": { "for_": yes, "against": no, "abstain": abstain },
@@ -175,45 +195,34 @@ const PERCENT: u64 = 100;
 fn openzeppelin(given: &Input) -> Result<Value, VectorError> {
     let (params, accounts) = (given.get("params")?, Accounts::read(given)?);
     let tokens = |key: &str| params.optional(key, Input::tokens);
-    let (fixed, supply, enough) = (tokens("quorum_abs")?, tokens("supply_at_snapshot")?, tokens("super_quorum_abs")?);
-    let amounts: Vec<u128> = [fixed, supply, enough].into_iter().flatten().collect();
-    let (unit, held) = accounts.unit(given, &amounts)?;
-    let electorate = Weight(supply.map_or(held, |supply| unit.weight(supply)).0.max(1));
+    let (fixed, super_quorum) = (tokens("quorum_abs")?, tokens("super_quorum_abs")?);
+    // A file may state the supply even where a fixed quorum makes it irrelevant.
+    tokens("supply_at_snapshot")?;
     let share = Ratio::new(
         params.optional("quorum_num", Input::whole)?.unwrap_or(0),
         params.optional("quorum_den", Input::whole)?.unwrap_or(PERCENT),
     );
     let share = share.ok_or_else(|| params.refused("a `quorum_den` above 0", "OpenZeppelin's own is 100"))?;
-    let of_all = |votes: u128| Ratio { num: unit.weight(votes).0, den: electorate.0 };
-    let (share, rounding) = match fixed {
-        Some(votes) => (of_all(votes), Rounding::Exact),
+    let quorum = match fixed {
+        Some(votes) => votes,
         None => {
-            params.get("supply_at_snapshot")?;
+            let supply = params.get("supply_at_snapshot")?.tokens()?;
             params.get("quorum_num")?;
-            (share, Rounding::Floor)
+            part_of(supply, share.num.into(), share.den.into())
         }
     };
-    let period = ticks(params.get("voting_period")?.whole()?);
-    let vote = Vote {
-        rounding,
-        early: enough.map_or(Early::Never, |votes| Early::Super(of_all(votes))),
-        late: params
-            .optional("late_quorum_extension", Input::whole)?
-            .map_or(Late::Never, |time| Late::QuorumExtends(ticks(time))),
-        ..Vote::plain(Some(period), Quorum::ForAndAbstain(share), Majority::Half)
-    };
-    Proposal::new(given, vote, electorate)?.lead(given, &accounts, unit)
+    let rule = |votes: Weight| Quorum::ForAndAbstain(Ratio { num: votes.0, den: RANKS });
+    let late =
+        params.optional("late_quorum_extension", Input::whole)?.map_or(Late::Never, |time| Late::QuorumExtends(ticks(time)));
+    Proposal::new(given, Thresholds { quorum, rule, super_quorum }, late)?.lead(given, &accounts)
 }
 
 fn compound(given: &Input) -> Result<Value, VectorError> {
     let (params, accounts) = (given.get("params")?, Accounts::read(given)?);
-    let votes = params.get("quorum_votes")?.tokens()?;
-    let (unit, held) = accounts.unit(given, &[votes])?;
-    let period = ticks(params.get("voting_period")?.whole()?);
-    let vote = Vote::plain(Some(period), Quorum::ForWeight(unit.weight(votes)), Majority::Half);
+    let thresholds = Thresholds { quorum: params.get("quorum_votes")?.tokens()?, rule: Quorum::ForWeight, super_quorum: None };
     params.get("timelock_delay")?;
     params.get("grace_period")?;
-    let mut found = Proposal::new(given, vote, held)?.lead(given, &accounts, unit)?;
+    let mut found = Proposal::new(given, thresholds, Late::Never)?.lead(given, &accounts)?;
     // It has no deadline that moves.
     found.as_object_mut().map(|found| found.remove("deadline"));
     Ok(found)

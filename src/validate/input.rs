@@ -142,6 +142,15 @@ impl<'v> Input<'v> {
         if whole <= MOST_TOKENS { Ok(whole) } else { Err(self.refused("a whole number up to 10^32", LARGER)) }
     }
 
+    /// Reads the token amounts under these keys.
+    pub fn tokens_at<const N: usize>(&self, keys: [&str; N]) -> Result<[u128; N], VectorError> {
+        let mut amounts = [0; N];
+        for (amount, key) in amounts.iter_mut().zip(keys) {
+            *amount = self.get(key)?.tokens()?;
+        }
+        Ok(amounts)
+    }
+
     /// A whole number from 0 of things that are counted one by one.
     pub fn count(&self) -> Result<u32, VectorError> {
         let few = u32::try_from(self.whole()?).ok().filter(|count| *count <= 1_000_000);

@@ -44,6 +44,7 @@ mod kinds;
 mod live;
 mod mechanisms;
 mod money;
+mod narrow;
 mod power;
 mod read;
 mod simulation;

@@ -4,16 +4,16 @@ use super::VectorError;
 use super::exact::long;
 use super::input::Input;
 use super::kinds::Kind;
-use super::live::{Unit, side};
+use super::{live, narrow};
 use folkmoot_base::power::{BigUint, Fraction};
 use folkmoot_base::rules::delegation::liquid::follow;
 use folkmoot_base::rules::exit::part_of;
 use folkmoot_base::rules::hat::lifts;
 use folkmoot_base::rules::majority::Majority;
 use folkmoot_base::rules::optimistic::Objections;
-use folkmoot_base::rules::quorum::{Quorum, least};
+use folkmoot_base::rules::quorum::{Quorum, Rounding, least};
 use folkmoot_base::rules::weight::Curve;
-use folkmoot_base::rules::{Count, Facts, Optimistic, Rule, Side, Verdict, Vote};
+use folkmoot_base::rules::{Facts, Optimistic, Rule, Verdict, Vote};
 use folkmoot_base::units::{Ratio, Ticks, Weight};
 use serde_json::{Map, Value, json};
 use std::collections::{BTreeMap, BTreeSet};
@@ -80,32 +80,32 @@ fn cosmos_tally(given: &Input) -> Result<Value, VectorError> {
             tally[vote] += stake.amount;
         }
     }
-    let amounts: Vec<u128> = stakes.iter().map(|stake| stake.amount).collect();
-    let (unit, total) = (Unit::of(given, &amounts)?, amounts.iter().sum());
-    let [yes, abstain, no, veto, spam] = tally.map(|amount| side(unit.weight(amount)));
-    let all = Facts::all_spoken(side(unit.weight(total)));
-    // Whether one kind of ballots is so much of all.
-    let is_much = |majority: Majority, kind: Side, others: Side| {
-        majority.carries(&Count { yes: kind, no: others, abstain: Side::default() }, all.electorate.weight) == Some(true)
+    let ([yes, abstain, no, veto, spam], voting) = (tally, tally.iter().sum::<u128>());
+    let total: u128 = stakes.iter().map(|stake| stake.amount).sum();
+    let carries = |majority: fn(Ratio) -> Majority, share: Ratio, part: u128, whole: u128| {
+        let vote = Vote::plain(Some(Ticks(1)), Quorum::None, majority(share));
+        live::split(given, share, [part, whole]).map(|facts| vote.verdict(&facts) == Verdict::Pass)
     };
-    let (passes, burns) = if is_much(Majority::AtLeastOfCast(Ratio::HALF), spam, yes + abstain + no + veto) {
+    let (passes, burns) = if carries(Majority::AtLeastOfCast, Ratio::HALF, spam, voting)? {
         (false, true)
     } else if let Some((quorum, threshold)) = asked {
-        let vote = Vote::plain(None, Quorum::Participation(quorum), Majority::Above(threshold));
-        match vote.verdict(&Facts { count: Count { yes, no: no + veto + spam, abstain }, ..all }) {
-            Verdict::Lapse => (false, burns_without_quorum),
-            _ if is_much(Majority::AboveOfCast(vetoed), veto, yes + abstain + no + spam) => (false, burns_by_veto),
-            verdict => (verdict == Verdict::Pass, false),
+        if !Quorum::Participation(quorum).is_met(Rounding::Exact, &live::turnout(given, quorum, [voting, total])?) {
+            (false, burns_without_quorum)
+        } else if carries(Majority::AboveOfCast, vetoed, veto, voting)? {
+            (false, burns_by_veto)
+        } else {
+            (carries(Majority::Above, threshold, yes, voting - abstain)?, false)
         }
     } else {
         let review = Optimistic::of(Ticks(0), Objections::WeightAbove(rejected));
-        (total > 0 && review.verdict(&Facts { objections: no, ..all }) == Verdict::Pass, false)
+        let [objections, all] = narrow::fraction(given, rejected, [no, total])?.map(live::side);
+        (total > 0 && review.verdict(&Facts { objections, ..Facts::all_spoken(all) }) == Verdict::Pass, false)
     };
     Ok(json!({
         "passes": passes,
         "burn_deposit": burns,
         "tally": CHOICES.iter().map(|(name, place)| ((*name).to_owned(), long(tally[*place]))).collect::<Map<String, Value>>(),
-        "power_voting": long(tally.iter().sum()),
+        "power_voting": long(voting),
         "power_total": long(total),
     }))
 }

@@ -5,7 +5,7 @@ use super::compare::Loose;
 use super::exact::long;
 use super::input::Input;
 use super::kinds::Kind;
-use super::{live, snapshot};
+use super::{live, narrow, snapshot};
 use folkmoot_base::math;
 use folkmoot_base::rules::deadline::Early;
 use folkmoot_base::rules::fork::Fork;
@@ -45,45 +45,60 @@ fn aragon_majority(given: &Input) -> Result<Value, VectorError> {
     let share = |key: &str| Ok(Ratio { num: given.get(key)?.whole()?, den: MILLIONTHS });
     let modes = [("Standard", Early::Never), ("EarlyExecution", Early::Carried), ("VoteReplacement", Early::Never)];
     let early = given.get("mode")?.word(&modes)?;
-    let votes = live::weights(given, ["yes", "no", "abstain", "total_power"])?;
-    let [open, over] = [true, false].map(|is_open| live::ballots(votes, is_open));
-    let now = if given.get("open")?.truth()? { open } else { over };
+    let amounts @ [yes, no, abstain, all] = given.tokens_at(["yes", "no", "abstain", "total_power"])?;
+    let is_open = given.get("open")?.truth()?;
+    let (support, turnout, approval) =
+        (share("support_threshold_ppm")?, share("min_participation_ppm")?, share("min_approval_ppm")?);
     let vote = |quorum, majority| Vote::plain(Some(Ticks(1)), quorum, majority);
     let passes = |vote: &Vote, facts: &Facts| vote.verdict(facts) == Verdict::Pass;
+    let (majority, quorum) = (Majority::Above(support), Quorum::Participation(turnout));
     // Each threshold alone, then all of them.
-    let support = Majority::Above(share("support_threshold_ppm")?);
-    let participation = Quorum::Participation(share("min_participation_ppm")?);
-    let approval = share("min_approval_ppm")?;
-    let carried = passes(&Vote { approval: Some(approval), early, ..vote(participation, support) }, &now);
+    let is_supported = passes(&vote(Quorum::None, majority), &live::split(given, support, [yes, yes + no])?);
+    let if_silent_oppose = [yes, all.saturating_sub(abstain).max(yes + no)];
+    let open = Facts { elapsed: Ticks(0), ..live::turnout(given, support, if_silent_oppose)? };
+    let is_supported_early = passes(&Vote { early: Early::Carried, ..vote(Quorum::None, majority) }, &open);
+    let has_quorum = quorum.is_met(Rounding::Exact, &live::turnout(given, turnout, [yes + no + abstain, all])?);
+    let is_approved = passes(&vote(Quorum::None, Majority::AtLeastOfAll(approval)), &live::turnout(given, approval, [yes, all])?);
+    let carried = match narrow::unchanged(amounts) {
+        Some(votes) => {
+            passes(&Vote { approval: Some(approval), early, ..vote(quorum, majority) }, &live::ballots(votes, is_open))
+        }
+        // Larger amounts can be narrowed for one share at a time only.
+        None => has_quorum && is_approved && if is_open { early == Early::Carried && is_supported_early } else { is_supported },
+    };
     Ok(json!({
-        "support_reached": passes(&vote(Quorum::None, support), &over),
-        "early_support_reached": passes(&Vote { early: Early::Carried, ..vote(Quorum::None, support) }, &open),
-        "participation_reached": participation.is_met(Rounding::Exact, &over),
-        "approval_reached": passes(&vote(Quorum::None, Majority::AtLeastOfAll(approval)), &over),
+        "support_reached": is_supported,
+        "early_support_reached": is_supported_early,
+        "participation_reached": has_quorum,
+        "approval_reached": is_approved,
         "succeeded": carried,
         "can_execute": carried,
     }))
 }
 
 /// Whether enough is left of what there was, after the delay that waits for it.
-fn is_retained(share: Ratio, [now, then]: [Weight; 2]) -> bool {
+fn is_retained(given: &Input, share: Ratio, [now, then]: [u128; 2]) -> Result<bool, VectorError> {
+    let [now, then] = narrow::fraction(given, share, [now, then])?;
     let retains = Some(Retains { body: String::new(), weight: Basis::Contribution, share });
     let lock = Timelock { retains, ..Timelock::of(Ticks(1)) };
     let setting = Setting { still: Some(live::side(now)), ..Setting::default() };
     let facts = Facts { elapsed: Ticks(1), setting, ..Facts::all_spoken(live::side(then)) };
-    lock.verdict(&facts) == Verdict::Pass
+    Ok(lock.verdict(&facts) == Verdict::Pass)
+}
+
+/// Returns whether more tokens are in favour than against.
+fn has_majority(given: &Input, yes: u128, no: u128) -> Result<bool, VectorError> {
+    let facts = live::split(given, Ratio::HALF, [yes, yes + no])?;
+    Ok(Vote::plain(Some(Ticks(1)), Quorum::None, Majority::Half).verdict(&facts) == Verdict::Pass)
 }
 
 fn moloch_did_pass(given: &Input) -> Result<Value, VectorError> {
-    let [yes, no, now, then] = live::weights(given, ["yes", "no", "total_shares_and_loot_now", "max_total_at_yes_vote"])?;
-    let facts = live::ballots([yes, no, Weight(0), yes + no], false);
-    let carries = Vote::plain(Some(Ticks(1)), Quorum::None, Majority::Half).verdict(&facts) == Verdict::Pass;
-    // The contract multiplies what is left: in parts of a share as many as the bound nothing is rounded.
+    let [yes, no, now, then] = given.tokens_at(["yes", "no", "total_shares_and_loot_now", "max_total_at_yes_vote"])?;
+    // The contract tests `now * bound >= then`, so `then / bound` is rounded up, whereas the rule rounds down.
     let bound = given.get("dilution_bound")?.whole()?.max(1);
-    let in_parts = |weight: Weight| Weight(weight.0.saturating_mul(bound));
-    let is_left = is_retained(Ratio { num: 1, den: bound }, [now, then].map(in_parts));
+    let is_left = is_retained(given, Ratio { num: 1, den: bound }, [now, then.next_multiple_of(bound.into())])?;
     let reasons = [
-        (!carries, "majority"),
+        (!has_majority(given, yes, no)?, "majority"),
         (!is_left, "dilution"),
         // Its own books say who was expelled and what is in the bank.
         (given.get("applicant_jailed")?.truth()?, "jailed"),
@@ -109,16 +124,16 @@ fn moloch_pipeline(given: &Input) -> Result<Value, VectorError> {
 
 fn baal_process(given: &Input) -> Result<Value, VectorError> {
     let percent = |key: &str| Ok(Ratio { num: given.get(key)?.whole()?, den: 100 });
-    let [yes, no, shares, now, then] =
-        live::weights(given, ["yes", "no", "shares_at_sponsor", "supply_now", "max_supply_at_vote"])?;
+    let [yes, no, shares, now, then] = given.tokens_at(["yes", "no", "shares_at_sponsor", "supply_now", "max_supply_at_vote"])?;
     let (quorum, left) = (percent("quorum_percent")?, percent("min_retention_percent")?);
-    let facts = live::ballots([yes, no, Weight(0), shares], false);
-    let vote = |quorum| Vote::plain(Some(Ticks(1)), quorum, Majority::Half).verdict(&facts);
-    let result = match (vote(Quorum::None), vote(Quorum::For(quorum))) {
-        (Verdict::Block, _) => "Defeated",
-        (_, Verdict::Lapse) => "Processed-failed(quorum)",
-        _ if !is_retained(left, [now, then]) => "Processed-failed(retention)",
-        _ => "Processed-passed",
+    let result = if !has_majority(given, yes, no)? {
+        "Defeated"
+    } else if !Quorum::For(quorum).is_met(Rounding::Exact, &live::turnout(given, quorum, [yes, shares])?) {
+        "Processed-failed(quorum)"
+    } else if !is_retained(given, left, [now, then])? {
+        "Processed-failed(retention)"
+    } else {
+        "Processed-passed"
     };
     Ok(json!({ "result": result }))
 }

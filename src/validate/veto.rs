@@ -6,10 +6,10 @@ use super::exact::long;
 use super::input::Input;
 use super::kinds::Kind;
 use super::live::{self, ticks};
+use super::narrow;
 use super::trace::Trace;
 use folkmoot_base::power::Fraction;
 use folkmoot_base::rules::optimistic::{Bites, GroupTier, Objections};
-use folkmoot_base::rules::quorum::least;
 use folkmoot_base::rules::{Facts, GroupFacts, Optimistic, Rule, Side, Verdict};
 use folkmoot_base::units::{Ratio, Ticks, Weight};
 use serde_json::{Value, json};
@@ -38,7 +38,7 @@ const MILLION: u64 = 1_000_000;
 /// What has been vetoed so far, by whom, and whether it was carried out.
 #[derive(Default)]
 struct Vetoes<'v> {
-    tally: Weight,
+    tally: u128,
     by: BTreeSet<&'v str>,
     executed: bool,
 }
@@ -51,14 +51,20 @@ fn aragon_veto<'v>(given: &Input<'v>) -> Result<Value, VectorError> {
     if power == 0 || !(1..=MILLION).contains(&num) {
         return Err(given.refused("some power and a ratio from 1 to 1000000", "others are refused at creation"));
     }
-    let (unit, _) = accounts.unit(given, &[power])?;
-    let (all, window) = (unit.weight(power), ticks(end.saturating_sub(start)));
-    let rule = review(window, Objections::Weight(Ratio { num, den: MILLION }), Bites::AtEnd);
-    let is_vetoed = |tally: Weight| after(&rule, window, tally, all) == Verdict::Block;
+    let (share, window) = (Ratio { num, den: MILLION }, ticks(end.saturating_sub(start)));
+    let rule = review(window, Objections::Weight(share), Bites::AtEnd);
+    let verdict = |elapsed: Ticks, tally: u128| {
+        let [tally, all] = narrow::fraction(given, share, [tally, power]).expect("the share has six decimals");
+        after(&rule, elapsed, tally, all)
+    };
+    let is_vetoed = |tally: u128| verdict(window, tally) == Verdict::Block;
     let says = |vetoes: &Vetoes, now: u64, word: Verdict| {
         let elapsed = now.checked_sub(start).map(ticks);
-        !vetoes.executed && elapsed.is_some_and(|elapsed| after(&rule, elapsed, vetoes.tally, all) == word)
+        !vetoes.executed && elapsed.is_some_and(|elapsed| verdict(elapsed, vetoes.tally) == word)
     };
+    // The rule decides which way the threshold is rounded.
+    let rounded_down = share.floor_of_tokens(power);
+    let min_veto_power = rounded_down + u128::from(!is_vetoed(rounded_down));
     // An event is a veto, unless it executes.
     let trace = Trace::read(given, |event| match event.find("op") {
         Some(op) => op.word(&[("execute", None)]),
@@ -67,7 +73,7 @@ fn aragon_veto<'v>(given: &Input<'v>) -> Result<Value, VectorError> {
     let act = |vetoes: &mut Vetoes<'v>, now, veto: &Option<(&'v str, u128)>| match *veto {
         Some((holder, power)) => {
             let taken = says(vetoes, now, Verdict::Open) && power > 0 && vetoes.by.insert(holder);
-            vetoes.tally += if taken { unit.weight(power) } else { Weight(0) };
+            vetoes.tally += if taken { power } else { 0 };
             taken
         }
         None => {
@@ -85,8 +91,8 @@ fn aragon_veto<'v>(given: &Input<'v>) -> Result<Value, VectorError> {
         })
     });
     Ok(json!({
-        "min_veto_power": long(unit.tokens(Weight(least(all.0, |weight| is_vetoed(Weight(weight)))))),
-        "veto_tally": long(unit.tokens(vetoes.tally)),
+        "min_veto_power": long(min_veto_power),
+        "veto_tally": long(vetoes.tally),
         "executed": vetoes.executed,
         "at": left.seen,
         "rejected_events": left.refused,
@@ -96,7 +102,7 @@ fn aragon_veto<'v>(given: &Input<'v>) -> Result<Value, VectorError> {
 fn snapshot_x_status(given: &Input) -> Result<Value, VectorError> {
     let whole = |key: &str| given.get(key)?.whole();
     let (now, start, min_end, end) = (whole("t")?, whole("start")?, whole("min_end")?, whole("max_end")?);
-    let [quorum, against] = live::weights(given, ["quorum", "votes_against"])?;
+    let [quorum, against] = narrow::ranks(given.tokens_at(["quorum", "votes_against"])?);
     let rule = review(ticks(end.saturating_sub(start)), Objections::Votes(quorum), Bites::AtOnce);
     Ok(json!({ "status": match after(&rule, ticks(now.saturating_sub(start)), against, against) {
         Verdict::Block => "Rejected",
