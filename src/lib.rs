@@ -16,6 +16,8 @@
 //! # Ok::<(), folkmoot::scenario::Problems>(())
 //! ```
 //!
+//! [`prelude`] exports the items that most programs need. `docs/compatibility.md` says what stays the same between releases.
+//!
 //! # The house
 //!
 //! Modules in reading order. Each opens with what it is for and what it must never do. They live in rooms with walls, crates of their own
@@ -70,10 +72,25 @@
 //!
 //! Each of these has a guard in `tests/it` or in `.clippy.toml` that fails when it is broken.
 
-pub use folkmoot_base::{dice, math, power, rules, stats, text, theory, units};
-pub use folkmoot_model::{agents, attack, control, drafting, engine, event, metrics, odd, scenario, story, world};
-pub use folkmoot_study::{discovery, error, experiment, export, folder, plan, runs, stress, tables};
-pub use folkmoot_validate as validate;
+pub use folkmoot_base::{dice, math, power, stats, text, units};
+pub use folkmoot_model::{agents, attack, control, drafting, engine, odd};
+pub use folkmoot_study::{error, folder, plan, runs, stress};
+
+// These modules also answer to the old names of their items, which the documentation leaves out.
+#[cfg(not(doc))]
+pub use old_paths::{discovery, event, experiment, export, metrics, rules, scenario, story, tables, theory, validate, world};
+#[cfg(doc)]
+pub use {
+    folkmoot_base::{rules, theory},
+    folkmoot_model::{event, metrics, scenario, story, world},
+    folkmoot_study::{discovery, experiment, export, tables},
+    folkmoot_validate as validate,
+};
+
+#[cfg(not(doc))]
+mod old_paths;
+
+pub mod prelude;
 
 pub mod cli;
 

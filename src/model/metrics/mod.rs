@@ -182,8 +182,7 @@ pub enum Value<F> {
 impl<F: Copy> Value<F> {
     /// Reads a whole run.
     pub fn of_run(&self) -> F {
-        let (Value::OfRun(read) | Value::SoFar(read) | Value::Apart { run: read, .. }) = self;
-        *read
+        **self
     }
 
     /// Reads a run at a reporting date, if there is a value then.
@@ -192,6 +191,16 @@ impl<F: Copy> Value<F> {
             Value::OfRun(_) => None,
             Value::SoFar(read) | Value::Apart { at_date: read, .. } => Some(*read),
         }
+    }
+}
+
+/// Makes a value callable: `(metric.value)(&record)` is `metric.value.of_run()(&record)`.
+impl<F> std::ops::Deref for Value<F> {
+    type Target = F;
+
+    fn deref(&self) -> &F {
+        let (Value::OfRun(read) | Value::SoFar(read) | Value::Apart { run: read, .. }) = self;
+        read
     }
 }
 
