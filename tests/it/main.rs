@@ -11,6 +11,7 @@ mod cli;
 mod cli_power;
 mod cluster;
 mod compare;
+mod compatibility;
 mod controls;
 mod coverage;
 mod determinism;
