@@ -113,7 +113,7 @@ mod tests {
         for term in CATALOGUE.descendants() {
             assert_eq!(look_up(&term.path).first().map(|found| &found.path), Some(&term.path));
         }
-        let small = specimens::SHELVES[1].1.iter().map(|preset| preset.name);
+        let small = crate::cli::shipped::in_folder("mechanisms/").map(|preset| preset.name);
         let lost: Vec<&str> = small.chain(SYNONYMS.map(|(word, _)| word)).filter(|name| look_up(name).is_empty()).collect();
         assert!(lost.is_empty(), "{lost:?}");
     }
