@@ -38,5 +38,6 @@ fn page(command: &Command) -> (String, String) {
     let man = Man::new(command.clone()).source(concat!("folkmoot ", env!("CARGO_PKG_VERSION")));
     let mut roff = Vec::new();
     man.render(&mut roff).expect("writing to memory cannot fail");
-    (man.get_filename(), String::from_utf8_lossy(&roff).replacen(".SH EXTRA\n", ".SH \"EXAMPLES AND NOTES\"\n", 1))
+    // The text after the options is already laid out, so `.nf` turns off filling.
+    (man.get_filename(), String::from_utf8_lossy(&roff).replacen(".SH EXTRA\n", ".SH \"EXAMPLES AND NOTES\"\n.nf\n", 1))
 }

@@ -99,7 +99,7 @@ fn completions_and_manual_pages_cover_every_subcommand() {
     for name in subcommands() {
         assert!(scripts.iter().all(|script| script.contains(&name) && script.contains("replicates")), "{name}");
         assert!(page("folkmoot").contains(&format!("folkmoot\\-{name}(1)")), "{name}");
-        assert!(page(&format!("folkmoot-{name}")).contains(".SH \"EXAMPLES AND NOTES\"\nExamples:"), "{name}");
+        assert!(page(&format!("folkmoot-{name}")).contains(".SH \"EXAMPLES AND NOTES\"\n.nf\nExamples:"), "{name}");
     }
     assert_eq!(code(&place.folkmoot(&["completions", "cmd"])), 2);
 }
