@@ -55,6 +55,10 @@ fn every_table_has_a_twin_that_says_the_same() {
     for table in ["what/points", "what/runs", "what/summary", "small/runs", "small/series", "small/summary"] {
         same(&place.path(&format!("output/{table}.csv")));
     }
+    for table in ["stages", "without"] {
+        same(&place.path(&format!("output/small/{table}.csv")));
+    }
+    assert_eq!(code(&place.folkmoot(&["verify", "output/small"])), 0);
     let reader = SerializedFileReader::new(File::open(place.path("output/what/runs.parquet")).expect("it is there"));
     let reader = reader.expect("it is Parquet");
     let columns = reader.metadata().row_group(0).columns();

@@ -3,7 +3,7 @@
 //! A number is a DOUBLE, a count an INT64, all else a string; an empty cell is null. Groups of rows are bounded, so that memory is
 //! flat. The same table gives the same bytes.
 
-use super::{Folder, Manifest, RAW, RUNS, ours};
+use super::{Folder, Manifest, POINTS, RAW, ours};
 use crate::error::{Error, refusal};
 use crate::plan::Plan;
 use std::collections::BTreeMap;
@@ -30,7 +30,10 @@ pub enum Holds {
 }
 
 /// Tables that have a Parquet copy, by their stem.
-pub const TABLES: [&str; 6] = ["design", "points", "runs", "series", "series_raw", "summary"];
+pub const TABLES: [&str; 8] = ["design", "points", "runs", "series", "series_raw", "stages", "summary", "without"];
+
+/// Those among them that only the runs of one scenario have.
+pub const OF_ONE_SCENARIO: [&str; 2] = ["stages", "without"];
 
 /// The axes of a sweep, by what they hold; runs of one scenario have none.
 pub type Axes = BTreeMap<String, Holds>;
@@ -82,11 +85,11 @@ pub fn refuse(format: Format) -> Result<(), Error> {
 /// # Errors
 /// When the disk refuses.
 pub fn write_parquet(folder: &Folder, format: Format, axes: &Axes) -> Result<(), Error> {
-    for stem in TABLES {
+    for stem in tables(folder) {
         let (table, copy) = (folder.path().join(format!("{stem}.csv")), format!("{stem}.parquet"));
         #[cfg(feature = "parquet")]
         if format == Format::Parquet && table.is_file() {
-            folder.fill(&copy, |file| super::parquet::write(&table, axes, file))?;
+            folder.fill(&copy, |file| super::parquet::write(&table, own_types(stem).as_ref().unwrap_or(axes), file))?;
             continue;
         }
         let _ = (&table, format, axes);
@@ -95,12 +98,37 @@ pub fn write_parquet(folder: &Folder, format: Format, axes: &Axes) -> Result<(),
     Ok(())
 }
 
+/// Returns the stems of the tables that results in this folder may have. A sweep has no `stages.csv` or `without.csv` of its own.
+fn tables(folder: &Folder) -> impl Iterator<Item = &'static str> {
+    let is_sweep = folder.path().join(POINTS).is_file();
+    TABLES.into_iter().filter(move |stem| !is_sweep || !OF_ONE_SCENARIO.contains(stem))
+}
+
+/// Returns the column types of `stages.csv` and `without.csv`, whose column names mean something else in other tables.
+#[cfg(feature = "parquet")]
+fn own_types(stem: &str) -> Option<Axes> {
+    use super::columns::fixed::{COUNT, OF_STAGES, OF_WITHOUT};
+    let (columns, counts) = match stem {
+        "stages" => (OF_STAGES, folkmoot_model::metrics::StageCounts::COLUMNS),
+        "without" => (OF_WITHOUT, &[][..]),
+        _ => return None,
+    };
+    let holds = |range: &str| match range {
+        "text" => Holds::Text,
+        _ if range == COUNT[1] => Holds::Whole,
+        _ => Holds::Number,
+    };
+    let columns = columns.iter().map(|column| (column.name.to_owned(), holds(column.range)));
+    Some(columns.chain(counts.iter().map(|(name, _)| ((*name).to_owned(), Holds::Whole))).collect())
+}
+
 /// Gives the tables of a finished folder their Parquet copies, if they are asked for and not there yet.
 ///
 /// # Errors
 /// When somebody changed the folder, or the disk refuses.
 pub fn add_parquet(folder: &Folder, mut manifest: Manifest, format: Format, axes: &Axes) -> Result<(), Error> {
-    if format == Format::Csv || folder.path().join(RUNS).with_extension("parquet").is_file() {
+    let has = |stem: &str, form: &str| folder.path().join(format!("{stem}.{form}")).is_file();
+    if format == Format::Csv || tables(folder).all(|stem| has(stem, "parquet") || !has(stem, "csv")) {
         return Ok(());
     }
     folder.refuse_changed(!manifest.fits(folder.path())?)?;

@@ -6,9 +6,9 @@
 
 use super::columns::{COLUMNS, TIMING};
 use super::earlier::EARLIER;
-use super::format::TABLES;
+use super::format::{OF_ONE_SCENARIO, TABLES};
 use super::manifest::{MANIFEST, Manifest, State};
-use super::{CHECKPOINT, CONTRASTS, Kind, SENSITIVITY, SETTINGS, STAGES, WITHOUT, atomic, rows};
+use super::{CHECKPOINT, CONTRASTS, Kind, SENSITIVITY, SETTINGS, atomic, rows};
 use crate::error::{Error, refusal};
 use crate::runs::identity;
 use std::collections::BTreeMap;
@@ -24,7 +24,7 @@ const PLOTS: [&str; 6] = ["delay_and_errors", "levers", "money", "people", "powe
 
 /// Files that results consist of, by name; the hash covers those that exist.
 static RESULTS: LazyLock<Vec<String>> = LazyLock::new(|| {
-    let alone = [COLUMNS, "experiment.toml", "scenario.toml", STAGES, WITHOUT].map(str::to_owned);
+    let alone = [COLUMNS, "experiment.toml", "scenario.toml"].map(str::to_owned);
     let tables = TABLES.into_iter().flat_map(|stem| ["csv", "parquet"].map(|form| format!("{stem}.{form}")));
     sorted(alone.into_iter().chain(tables), PLOTS)
 });
@@ -60,8 +60,9 @@ pub fn listed(name: &str) -> bool {
 pub fn results(of_sweep: bool) -> impl Iterator<Item = &'static str> {
     const SWEEP: [&str; 4] = ["design", "experiment", "plots/levers", "points"];
     RESULTS.iter().map(String::as_str).filter(move |name| {
-        let is_of_sweep = SWEEP.contains(&name.split('.').next().unwrap_or_default());
-        if of_sweep { is_of_sweep || !(name.starts_with("plots/") || [STAGES, WITHOUT].contains(name)) } else { !is_of_sweep }
+        let stem = name.split('.').next().unwrap_or_default();
+        let is_of_sweep = SWEEP.contains(&stem);
+        if of_sweep { is_of_sweep || !(name.starts_with("plots/") || OF_ONE_SCENARIO.contains(&stem)) } else { !is_of_sweep }
     })
 }
 

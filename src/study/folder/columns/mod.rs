@@ -1,7 +1,7 @@
 //! `columns.csv`: the dictionary, what every column of every table means. Metrics come from their registry, the rest stands once
 //! in [`fixed`].
 
-mod fixed;
+pub(super) mod fixed;
 
 pub use fixed::{
     OF_BOXES, OF_CONTRASTS, OF_PEELING, OF_RUNS, OF_SERIES, OF_STAGES, OF_SUMMARY, OF_WITHOUT, OF_WORST, column_names,
