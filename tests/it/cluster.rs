@@ -114,10 +114,6 @@ fn slurm_scripts_run_the_parts_and_the_merge_by_themselves() {
     let place = place();
     let written = place.folkmoot(&["sweep", "what.toml", "--slurm", "3", "--threads", "2", "--out", "out dir", "--seed", "9"]);
     assert_eq!(code(&written), 0, "{}", stderr(&written));
-    assert_eq!(
-        stdout(&written),
-        "job=$(sbatch --parsable what.sbatch) && sbatch --dependency=afterok:\"$job\" what-merge.sbatch\n"
-    );
     let script = fs::read_to_string(place.path("what.sbatch")).expect("there is a script");
     for line in
         ["#!/bin/sh", "#SBATCH --array=0-2", "#SBATCH --cpus-per-task=2", "#SBATCH --requeue", "#SBATCH --open-mode=append"]
@@ -143,7 +139,7 @@ fn slurm_scripts_run_the_parts_and_the_merge_by_themselves() {
         &expect![[r#"
             error: expected a new file, found a file that is already there
               --> what.sbatch
-            hint: `--force` replaces it; or submit it as it is
+            hint: submit it as it is, or delete it; `--force` replaces it, and makes the jobs replace their results too
         "#]],
     );
     assert_eq!(code(&place.folkmoot(&["sweep", "what.toml", "--slurm", "3", "--force"])), 0);
@@ -160,4 +156,66 @@ fn a_part_with_failed_runs_counts_as_done_for_slurm() {
     let done = command.output().expect("there is a shell");
     assert_eq!(code(&done), 0, "{}", stderr(&done));
     assert!(stderr(&done).contains("timed_out"));
+}
+
+/// Runs a shell line in which `bin/` comes first on the path.
+#[cfg(unix)]
+fn shell(place: &Place, line: &str) -> Output {
+    let line = format!("chmod +x bin/* 2>/dev/null; PATH=\"$PWD/bin:$PATH\"; {line}");
+    Command::new("sh").args(["-c", &line]).current_dir(place.path("")).output().expect("there is a shell")
+}
+
+#[cfg(unix)]
+fn install(place: &Place, name: &str, script: &str) {
+    fs::create_dir_all(place.path("bin")).expect("the folder can be made");
+    fs::write(place.path(&format!("bin/{name}")), format!("#!/bin/sh\n{script}\n")).expect("the file can be written");
+}
+
+#[test]
+#[cfg(unix)]
+fn slurm_jobs_keep_raw_series_and_replace_results_when_forced() {
+    let place = place();
+    let raw = ["sweep", "what.toml", "--slurm", "1", "--series", "raw", "--out=-it's $here"];
+    assert!(code(&place.folkmoot(&raw)) == 2 && !place.path("what.sbatch").exists(), "the jobs would fail without dates");
+    let text = fs::read_to_string(place.path("what.toml")).expect("it is there");
+    fs::write(place.path("what.toml"), format!("report_every = \"30 days\"\n{text}")).expect("the file can be written");
+    for (more, seed) in [(&["--seed", "1"][..], 1), (&["--seed", "2", "--force"], 2)] {
+        assert_eq!(code(&place.folkmoot(&[&raw, more].concat())), 0);
+        let done = shell(&place, "SLURM_ARRAY_TASK_ID=0 sh what.sbatch && sh what-merge.sbatch");
+        assert_eq!(code(&done), 0, "{}", stderr(&done));
+        assert!(place.path("-it's $here/series_raw.csv").is_file());
+        assert_eq!(place.manifest("-it's $here")["seed"], seed);
+    }
+    let requeued = shell(&place, "SLURM_RESTART_COUNT=1 SLURM_ARRAY_TASK_ID=0 sh what.sbatch");
+    assert!(stderr(&requeued).starts_with("complete before"), "{}", stderr(&requeued));
+}
+
+#[test]
+#[cfg(unix)]
+fn the_merge_depends_on_the_job_id_without_the_name_of_the_cluster() {
+    let place = place();
+    let written = place.folkmoot(&["sweep", "what.toml", "--slurm", "2"]);
+    assert!(stderr(&written).contains("submit both again"), "{}", stderr(&written));
+    for answer in ["41", "41;north"] {
+        install(&place, "sbatch", &format!("[ \"$1\" = --parsable ] && echo '{answer}' || echo \"$@\""));
+        assert_eq!(stdout(&shell(&place, &stdout(&written))), "--dependency=afterok:41 what-merge.sbatch\n");
+    }
+    for script in ["what.sbatch", "what-merge.sbatch"] {
+        assert!(fs::read_to_string(place.path(script)).expect("it is there").contains("\n#SBATCH --time=04:00:00\n"));
+    }
+}
+
+#[test]
+#[cfg(unix)]
+fn the_commands_in_the_help_take_exit_code_3_for_success() {
+    let place = place();
+    let help = stdout(&place.folkmoot(&["sweep", "--help"]));
+    install(&place, "folkmoot", "exit $CODE");
+    for engine in ["GNU parallel", "HyperQueue", "AWS Batch", "Kubernetes"] {
+        let (_, section) = help.split_once(&format!("\n  {engine}")).expect("the help has a section for it");
+        let command = section[section.find("folkmoot").expect("it has a command")..].split(['\'', '"', '\n']).next().unwrap();
+        let codes = [0, 3, 1].map(|exit| code(&shell(&place, &format!("export CODE={exit}; {command}"))));
+        assert_eq!(codes, [0, 0, 1], "{command}");
+        assert!(engine != "GNU parallel" || command.contains("--threads 1"), "{command}");
+    }
 }

@@ -11,9 +11,9 @@
 //! ```sh
 //! job=$(aws batch submit-job --job-name window --job-queue QUEUE --job-definition FOLKMOOT --array-properties size=40 \
 //!   --retry-strategy attempts=3 --query jobId --output text --container-overrides \
-//!   'command=folkmoot,sweep,/data/window.toml,--shard,env/40,--out,/data/window')
+//!   '{"command": ["sh", "-c", "folkmoot sweep /data/window.toml --shard env/40 --out /data/window || [ $? -eq 3 ]"]}')
 //! aws batch submit-job --job-name window-merge --job-queue QUEUE --job-definition FOLKMOOT --depends-on jobId=$job \
-//!   --container-overrides 'command=folkmoot,merge,/data/window'
+//!   --container-overrides '{"command": ["sh", "-c", "folkmoot merge /data/window || [ $? -eq 3 ]"]}'
 //! ```
 //!
 //! Kubernetes, an indexed job on a volume that all pods may write; then a plain job with `folkmoot merge`:
@@ -40,6 +40,7 @@
 
 mod dry;
 mod ending;
+mod forward;
 mod json;
 mod shard;
 mod slurm;
@@ -51,7 +52,7 @@ use super::progress::Bar;
 use super::{EXIT_CODES, Failure, Output, talk};
 use crate::experiment::sweep::{self, SweepRequest, SweepResults};
 use crate::experiment::{Conclusion, How};
-use crate::folder::{Mode, SHARDS};
+use crate::folder::{Mode, SHARDS, refuse_format};
 use crate::plan::{Instead, Plan, Shard};
 use crate::scenario::MOST_RUNS;
 use std::path::{Path, PathBuf};
@@ -113,20 +114,29 @@ Past one machine
   engines count changes when two lost parts are run again. Exit code 3 means that some runs failed and
   the part is complete: let the engine take it for success.
 
-  Slurm           folkmoot sweep window.toml --slurm 40
-                  writes window.sbatch and window-merge.sbatch and prints the line that submits both;
-                  --threads becomes --cpus-per-task, and threads follow SLURM_CPUS_PER_TASK
-  GNU parallel    parallel --retries 3 folkmoot sweep window.toml --shard {}/40 ::: $(seq 0 39)
-                  folkmoot merge output/window
-  HyperQueue      hq submit --array 0-39 --cpus 1 --wait folkmoot sweep window.toml --shard env/40
-                  folkmoot merge output/window
-  AWS Batch       aws batch submit-job ... --array-properties size=40 --container-overrides
-                    'command=folkmoot,sweep,/data/window.toml,--shard,env/40,--out,/data/window'
-                  then a job with --depends-on that runs `folkmoot merge /data/window`
-  Kubernetes      a Job with `completionMode: Indexed` and `completions: 40` on a shared volume, with
-                    command: [sh, -c, \"folkmoot sweep /data/window.toml --shard env/40 --out /data/window
-                              || [ $? -eq 3 ]\"]
-                  then a Job that runs `folkmoot merge /data/window`
+  Slurm
+    folkmoot sweep window.toml --slurm 40 --slurm-time 12:00:00
+    writes window.sbatch and window-merge.sbatch and prints the line that submits both. The jobs
+    get every other option; --threads becomes --cpus-per-task. If a task fails or runs out of
+    time, the merge is cancelled: submit both again with the same line.
+  GNU parallel
+    seq 0 39 | parallel --retries 3 \\
+      'folkmoot sweep window.toml --shard {}/40 --threads 1 || [ $? -eq 3 ]'
+    folkmoot merge output/window
+  HyperQueue
+    hq submit --array 0-39 --cpus 1 --wait \\
+      sh -c 'folkmoot sweep window.toml --shard env/40 --threads 1 || [ $? -eq 3 ]'
+    folkmoot merge output/window
+  AWS Batch
+    aws batch submit-job ... --array-properties size=40 --container-overrides \\
+      '{\"command\": [\"sh\", \"-c\",
+      \"folkmoot sweep /data/window.toml --shard env/40 --out /data/window || [ $? -eq 3 ]\"]}'
+    then a job with --depends-on that runs `folkmoot merge /data/window`
+  Kubernetes
+    a Job with `completionMode: Indexed` and `completions: 40` on a shared volume, with
+      command: [sh, -c,
+        \"folkmoot sweep /data/window.toml --shard env/40 --out /data/window || [ $? -eq 3 ]\"]
+    then a Job that runs `folkmoot merge /data/window`
 ";
 
 /// Run a scenario under many rules and in many worlds
@@ -153,6 +163,9 @@ pub struct Args {
     /// Write Slurm scripts for N parts, and for the merge after them, instead of running
     #[arg(long, value_name = "N", conflicts_with_all = ["shard", "resume", "json"], value_parser = clap::value_parser!(u64).range(1..=1000))]
     slurm: Option<u64>,
+    /// Time limit of each Slurm job, as `sbatch --time` takes it [default: 04:00:00]
+    #[arg(long, value_name = "TIME", requires = "slurm", conflicts_with_all = ["shard", "resume", "json", "dry_run"], value_parser = slurm::time)]
+    slurm_time: Option<String>,
     /// Say what would be run, and how long it would take
     #[arg(long, conflicts_with_all = ["resume", "force", "shard", "slurm"])]
     dry_run: bool,
@@ -171,11 +184,16 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     if args.dry_run {
         return dry::tell(&plan, args.running.threads(), args.json);
     }
+    let whole = args.out.clone().unwrap_or_else(|| Path::new("output").join(&plan.name));
     if let Some(parts) = args.slurm {
-        slurm::write(args, &plan.name, parts)?;
+        // What would make every job fail is reported now, and not after a wait in the queue.
+        let how = args.running.how("", &whole);
+        ensure_series(&plan, how.raw)?;
+        refuse_format(how.format)?;
+        sweep::refuse_other_numbers(&whole, Shard { number: 0, of: parts })?;
+        slurm::write(args, &plan.name, &whole, parts)?;
         return Ok(ExitCode::SUCCESS);
     }
-    let whole = args.out.clone().unwrap_or_else(|| Path::new("output").join(&plan.name));
     if let Some(shard) = args.shard {
         sweep::refuse_other_numbers(&whole, shard)?;
     }
@@ -191,12 +209,18 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     conduct(&request, args.json, &again)
 }
 
-/// Runs a request to its end and tells of it; `again` is the line to paste.
-pub fn conduct(request: &SweepRequest, json: bool, again: &str) -> Result<ExitCode, Failure> {
-    if request.how.raw && request.plan.dated.is_empty() {
+/// Rejects `--series raw` for an experiment without reporting dates.
+fn ensure_series(plan: &Plan, raw: bool) -> Result<(), Failure> {
+    if raw && plan.dated.is_empty() {
         let hint = "say `report_every = \"30 days\"` at the top of the experiment, or leave `--series` out";
         return Err(Failure::wrong("--series raw", "an experiment without reporting dates", "one with `report_every`", hint));
     }
+    Ok(())
+}
+
+/// Runs a request to its end and tells of it; `again` is the line to paste.
+pub fn conduct(request: &SweepRequest, json: bool, again: &str) -> Result<ExitCode, Failure> {
+    ensure_series(request.plan, request.how.raw)?;
     let hint = conducting::way_on(request.how.mode == Mode::Force);
     let (mut finished, already) = to_end(request, &hint)?;
     let in_words = match &finished.told {

@@ -6,98 +6,201 @@
 //! ```
 
 use super::Args;
-use crate::cli::line::Line;
+use super::forward::{self, Forwarded};
 use crate::cli::{Failure, talk};
 use crate::folder::{refuse_old, write_new};
 use crate::text::quoted;
+use clap::ArgMatches;
 use std::path::{Path, PathBuf};
 
-/// Writes both scripts into the folder at hand and says how to submit them; `name` is the experiment's.
+/// Time limit of each job unless `--slurm-time` gives one.
+const DEFAULT_TIME: &str = "04:00:00";
+
+/// What both scripts are made from.
+struct Jobs<'a> {
+    args: &'a Args,
+    forwarded: Forwarded,
+    /// The experiment's name.
+    name: &'a str,
+    /// The result folder, as a shell word.
+    out: String,
+    parts: u64,
+}
+
+/// Writes both scripts into the current folder and prints the line that submits them. `name` is the experiment's, and `out` the
+/// result folder.
 ///
 /// # Errors
-/// When one of them is there already, or the disk refuses.
-pub fn write(args: &Args, name: &str, parts: u64) -> Result<(), Failure> {
+/// When a script exists already, or cannot be written.
+pub fn write(args: &Args, name: &str, out: &Path, parts: u64) -> Result<(), Failure> {
+    let given = forward::command().try_get_matches_from(std::env::args_os().skip(1)).expect("the same line was parsed before");
+    let jobs = Jobs::new(args, &given, (name, out), parts)?;
     let files = [format!("{name}.sbatch"), format!("{name}-merge.sbatch")].map(PathBuf::from);
-    let texts = [array(args, name, parts), merge(args, name)];
-    files
-        .iter()
-        .try_for_each(|path| refuse_old(path, args.running.filling.force, "`--force` replaces it; or submit it as it is"))?;
-    for (path, text) in files.iter().zip(texts) {
+    let force = args.running.filling.force;
+    let hint = "submit it as it is, or delete it; `--force` replaces it, and makes the jobs replace their results too";
+    files.iter().try_for_each(|path| refuse_old(path, force, hint))?;
+    for (path, text) in files.iter().zip([jobs.array(), jobs.merge()]) {
         write_new(path, text.as_bytes())?;
     }
-    let [array, merge] = files.map(|path| quoted(&path.to_string_lossy()));
-    talk::print(&format!("job=$(sbatch --parsable {array}) && sbatch --dependency=afterok:\"$job\" {merge}\n"))?;
+    let [array, merge] = files.map(|path| word(&path));
+    // `--parsable` prints `ID;CLUSTER` on a site with several clusters.
+    talk::print(&format!("job=$(sbatch --parsable {array}) && sbatch --dependency=afterok:\"${{job%%;*}}\" {merge}\n"))?;
     talk::say(&format!("written: {array} and {merge}; the line above submits both"));
+    talk::say(&format!("each job has a time limit of {} (`--slurm-time` sets it)", jobs.time()));
+    talk::say("if a task fails or runs out of time, the merge is cancelled: submit both again with the same line");
+    talk::say(match force {
+        true => "every submission starts over; to continue instead, change `--force` to `--resume` in both scripts",
+        false => "finished parts then end at once, and the others continue where they stopped",
+    });
     Ok(())
 }
 
-/// The array job.
-fn array(args: &Args, name: &str, parts: u64) -> String {
-    let cpus = args.running.threads.map_or(1, usize::from);
-    let Args { experiment, seed, replicates, running, .. } = args;
-    let line = Line(format!("{} sweep", program()))
-        .words([experiment.display()])
-        .option("--shard", [format!("env/{parts}")])
-        .out(Some(&out(args, name)))
-        .option("--seed", *seed)
-        .option("--replicates", *replicates)
-        .option("--time-limit", running.time_limit.map(|limit| limit.as_secs_f64()))
-        .0;
-    format!(
-        "#!/bin/sh
-# {parts} parts of a sweep. Lost parts alone: sbatch --array=3,7 THIS_FILE; a part that is finished ends at once.
-# Add what your cluster asks for: #SBATCH --account, --partition, --time, --mem.
+/// Parses `--slurm-time`.
+///
+/// # Errors
+/// When the text has none of the forms that `sbatch --time` accepts.
+pub fn time(text: &str) -> Result<String, String> {
+    let (days, clock) = text.split_once('-').unwrap_or(("0", text));
+    let is_number = |part: &str| !part.is_empty() && part.bytes().all(|byte| byte.is_ascii_digit());
+    match is_number(days) && clock.split(':').all(is_number) && clock.split(':').count() <= 3 {
+        true => Ok(text.to_owned()),
+        false => Err("expected MINUTES, HOURS:MINUTES:SECONDS or DAYS-HOURS, such as `12:00:00`".to_owned()),
+    }
+}
+
+impl<'a> Jobs<'a> {
+    fn new(args: &'a Args, given: &ArgMatches, (name, out): (&'a str, &Path), parts: u64) -> Result<Jobs<'a>, Failure> {
+        Ok(Jobs { args, forwarded: forward::options(given)?, name, out: word(out), parts })
+    }
+
+    fn time(&self) -> &str {
+        self.args.slurm_time.as_deref().unwrap_or(DEFAULT_TIME)
+    }
+
+    /// Returns the script of the array job.
+    fn array(&self) -> String {
+        let Jobs { args, out, parts, .. } = self;
+        let job = job_name(self.name);
+        let head = format!(
+            "# {parts} parts of a sweep. To run only some of them again: sbatch --array=3,7 THIS_FILE, and then submit the merge again.
 #SBATCH --job-name={job}
 #SBATCH --array=0-{last}
 #SBATCH --cpus-per-task={cpus}
-#SBATCH --requeue
-#SBATCH --open-mode=append
-#SBATCH --output={job}-%a.log
-set -u
-{line}
-code=$?
-# 3: some runs failed, which their rows say; the part is complete.
-[ \"$code\" -eq 3 ] || exit \"$code\"
-",
-        job = plain(name),
-        last = parts - 1,
-    )
-}
+#SBATCH --output={job}-%a.log",
+            last = parts - 1,
+            cpus = args.running.threads.map_or(1, usize::from),
+        );
+        let (choice, mode) = match args.running.filling.force {
+            true => (FORCE_ONCE, " \"$mode\""),
+            false => ("", ""),
+        };
+        let (experiment, options) = (word(&args.experiment), &self.forwarded.array);
+        self.script(&head, &format!("{choice}\"$program\" sweep {experiment} --shard env/{parts} --out {out}{options}{mode}"))
+    }
 
-/// The job that comes after it.
-fn merge(args: &Args, name: &str) -> String {
-    let parquet =
-        if matches!(args.running.filling.format, crate::cli::conducting::FormatArg::Parquet) { " --format parquet" } else { "" };
-    format!(
-        "#!/bin/sh
-# Puts the parts together, once all of them are there.
+    /// Returns the script of the merge job.
+    fn merge(&self) -> String {
+        let job = job_name(self.name);
+        let head = format!(
+            "# Merges the parts. Slurm cancels this job if a part fails: submit it again once all parts are complete.
 #SBATCH --job-name={job}-merge
 #SBATCH --cpus-per-task=1
+#SBATCH --kill-on-invalid-dep=yes
+#SBATCH --output={job}-merge.log"
+        );
+        let mode = if self.args.running.filling.force { "--force" } else { "--resume" };
+        self.script(&head, &format!("\"$program\" merge {} {mode}{}", self.out, self.forwarded.merge))
+    }
+
+    fn script(&self, head: &str, commands: &str) -> String {
+        let program = std::env::current_exe().map_or_else(|_| "folkmoot".to_owned(), |path| word(&path));
+        format!(
+            "#!/bin/sh
+{head}
+#SBATCH --time={time}
 #SBATCH --requeue
 #SBATCH --open-mode=append
-#SBATCH --output={job}-merge.log
+# Add what your cluster asks for: #SBATCH --account, --partition, --mem.
 set -u
-{program} merge {out} --resume{parquet}
+program={program}
+program=${{FOLKMOOT:-$program}}
+{commands}
 code=$?
+# 3: some runs failed, which their rows say; the results are complete.
 [ \"$code\" -eq 3 ] || exit \"$code\"
 ",
-        job = plain(name),
-        program = program(),
-        out = quoted(&out(args, name).to_string_lossy()),
-    )
+            time = self.time(),
+        )
+    }
 }
 
-fn out(args: &Args, name: &str) -> PathBuf {
-    args.out.clone().unwrap_or_else(|| Path::new("output").join(name))
+/// The lines that choose between `--force` and `--resume`.
+const FORCE_ONCE: &str = "\
+mode=--force
+# A task that Slurm requeued keeps the rows that it has written.
+[ \"${SLURM_RESTART_COUNT:-0}\" -eq 0 ] || mode=--resume
+";
+
+/// Returns a path as a shell word that no program takes for an option.
+fn word(path: &Path) -> String {
+    let path = path.to_string_lossy();
+    quoted(&format!("{}{path}", if path.starts_with('-') { "./" } else { "" }))
 }
 
-/// This program, unless the environment of the job names another.
-fn program() -> String {
-    let this = std::env::current_exe().map_or_else(|_| "folkmoot".to_owned(), |path| path.display().to_string());
-    format!("\"${{FOLKMOOT:-{}}}\"", this.replace(['"', '`', '$', '\\'], ""))
-}
-
-/// A name as Slurm takes it in a line of its own.
-fn plain(name: &str) -> String {
+/// Returns a name that needs no quoting in an `#SBATCH` line.
+fn job_name(name: &str) -> String {
     name.chars().map(|c| if c.is_ascii_alphanumeric() || "-_.".contains(c) { c } else { '_' }).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::cli::merge;
+    use clap::error::ErrorKind;
+    use clap::{Args as _, Command, FromArgMatches};
+
+    /// Returns both scripts for `sweep w.toml --slurm 2` with more options.
+    fn scripts(options: &[String]) -> Result<[String; 2], clap::Error> {
+        let line = ["sweep", "w.toml", "--slurm", "2"].into_iter().chain(options.iter().map(String::as_str));
+        let given = forward::command().try_get_matches_from(line)?;
+        let args = Args::from_arg_matches(&given)?;
+        let out = args.out.clone().unwrap_or_else(|| "output/w".into());
+        let jobs = Jobs::new(&args, &given, ("w", &out), 2).ok().expect("all values are UTF-8");
+        Ok([jobs.array(), jobs.merge()])
+    }
+
+    #[test]
+    fn every_option_of_sweep_reaches_the_jobs_or_is_rejected() {
+        let (sweep, merge) = (forward::command(), merge::Args::augment_args(Command::new("merge")));
+        let (plain, mut rejected) = (scripts(&[]).unwrap(), Vec::new());
+        for arg in sweep.get_arguments() {
+            let Some(long) = arg.get_long().filter(|long| *long != "slurm") else { continue };
+            let choice = arg.get_possible_values().pop().map(|value| value.get_name().to_owned());
+            let value = choice.unwrap_or_else(|| if long == "shard" { "0/7" } else { "7" }.to_owned());
+            let option: Vec<String> =
+                [format!("--{long}")].into_iter().chain(arg.get_action().takes_values().then_some(value)).collect();
+            let expected = match long {
+                "threads" => "--cpus-per-task=7".to_owned(),
+                "slurm-time" => "--time=7".to_owned(),
+                _ => option.join(" "),
+            };
+            match scripts(&option) {
+                Err(error) if error.kind() == ErrorKind::ArgumentConflict => rejected.push(long),
+                Err(error) => panic!("{error}"),
+                Ok([array, merged]) => {
+                    assert!(array.contains(&expected) && array != plain[0], "`{expected}` in\n{array}");
+                    let is_shared = merge.get_arguments().any(|other| other.get_long() == Some(long));
+                    let expected = if long == "out" { "merge 7" } else { &expected };
+                    assert_eq!(merged.contains(expected), is_shared || long == "slurm-time", "`{expected}` in\n{merged}");
+                }
+            }
+        }
+        assert_eq!(rejected, ["resume", "shard", "dry-run", "json"]);
+    }
+
+    #[test]
+    fn a_time_limit_has_one_of_slurms_forms() {
+        assert!(["90", "90:30", "12:00:00", "2-12", "2-12:30:00"].iter().all(|text| time(text).is_ok()));
+        assert!(["", "4h", "-1", "1-", "1:2:3:4", "1\n#SBATCH"].iter().all(|text| time(text).is_err()));
+    }
 }

@@ -1,0 +1,61 @@
+//! Which options of `sweep --slurm` go to which job.
+//!
+//! Options are taken from the parsed command line, not from a list kept here, so a new option of `sweep` reaches the array job, and
+//! the merge job if `merge` has it too, without a change to this file.
+
+use crate::cli::{Failure, merge};
+use crate::text::quoted;
+use clap::parser::ValueSource;
+use clap::{Arg, ArgMatches, Args, Command};
+
+/// Arguments that the scripts express in their own way.
+const TRANSLATED: [&str; 6] = ["experiment", "out", "slurm", "slurm_time", "threads", "force"];
+
+/// Options as shell words, each with a space before it.
+#[derive(Default)]
+pub struct Forwarded {
+    /// For `sweep --shard`.
+    pub array: String,
+    /// For `merge`.
+    pub merge: String,
+}
+
+/// Returns the definition of `sweep`.
+pub fn command() -> Command {
+    super::Args::augment_args(Command::new("sweep"))
+}
+
+/// Collects the options that were given to `sweep`.
+///
+/// # Errors
+/// For a value that is not UTF-8.
+pub fn options(given: &ArgMatches) -> Result<Forwarded, Failure> {
+    let (sweep, merge) = (command(), merge::Args::augment_args(Command::new("merge")));
+    let mut forwarded = Forwarded::default();
+    for arg in sweep.get_arguments() {
+        let id = arg.get_id().as_str();
+        if given.value_source(id) != Some(ValueSource::CommandLine) {
+            continue;
+        }
+        let words = words(arg, given)?;
+        if !TRANSLATED.contains(&id) {
+            forwarded.array += &words;
+            if merge.get_arguments().any(|other| other.get_long() == arg.get_long()) {
+                forwarded.merge += &words;
+            }
+        }
+    }
+    Ok(forwarded)
+}
+
+fn words(arg: &Arg, given: &ArgMatches) -> Result<String, Failure> {
+    let name = arg.get_long().map_or_else(|| arg.get_id().to_string(), |long| format!("--{long}"));
+    if !arg.get_action().takes_values() {
+        return Ok(format!(" {name}"));
+    }
+    let values = given.get_raw(arg.get_id().as_str()).into_iter().flatten().map(|value| match value.to_str() {
+        Some(value) => Ok(format!(" {name}{}{}", if value.starts_with('-') { '=' } else { ' ' }, quoted(value))),
+        None => Err(Failure::wrong(&name, &value.to_string_lossy(), "a name in UTF-8, for the scripts", "rename it")),
+    });
+    values.collect()
+}
