@@ -34,7 +34,10 @@ they seldom come to is sent proposals of its own; one that could not be tried ev
 
 One run may be expected to take 400 MB of memory, to have 100 000 ideas and to last 10 million ticks, on every
 machine alike: half a million parties; dates times metrics go up to 200 000. What asks for more is refused at
-the key that makes it so; as a point of a sweep it is a row that says `too_large`.";
+the key that makes it so; as a point of a sweep it is a row that says `too_large`.
+
+A scenario or experiment file may have 2 MB; a table of members 32 MB, 500 000 rows and 3 million cells.
+At most 50 errors and 50 warnings are listed at a time.";
 
 /// Check a scenario: what is wrong with it, and what is drafted badly
 #[derive(clap::Args)]

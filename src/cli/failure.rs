@@ -68,6 +68,9 @@ impl From<Error> for Failure {
         match error {
             Error::Refused(refusal) => Failure::wrong(&refusal.place, &refusal.found, &refusal.expected, &refusal.hint),
             Error::Io { doing, path, source } => {
+                if let Some(size) = folkmoot_model::input::TooLarge::of(&source) {
+                    return Failure::wrong(&path.display().to_string(), &size.found, &size.expected, size.hint);
+                }
                 let hint = way_out(doing, source.kind());
                 let failure = Failure::machine(&path.display().to_string(), &format!("could not {doing}: {source}"), hint);
                 // A file that should be there and is not is a matter of what was asked.

@@ -2,6 +2,7 @@
 
 use super::{Failure, Output, WRONG_REQUEST, figures};
 use crate::validate::{self, Basis, Coverage, Mismatch, Observation, Plan, VectorError};
+use folkmoot_model::input::{Limit, TooLarge};
 use serde_json::{Value, json};
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -41,9 +42,10 @@ pub struct Args {
 /// A file that cannot be read or makes no sense, and standard output that does not take the answer.
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let file = args.vectors.as_ref().map_or_else(|| "the built-in vectors".to_owned(), |path| path.display().to_string());
-    let text = args.vectors.as_ref().map_or_else(|| Ok(PUBLISHED.to_owned()), std::fs::read_to_string).map_err(|error| {
-        let expected = "a file of vectors that can be read";
-        Failure::wrong(&file, &error.to_string(), expected, "`--vectors FILE` names it")
+    let text = args.vectors.as_ref().map_or_else(|| Ok(PUBLISHED.to_owned()), |path| Limit::SMALL.read_text(path));
+    let text = text.map_err(|error| match TooLarge::of(&error) {
+        Some(size) => Failure::wrong(&file, &size.found, &size.expected, size.hint),
+        None => Failure::wrong(&file, &error.to_string(), "a file of vectors that can be read", "`--vectors FILE` names it"),
     })?;
     let malformed =
         |error: &VectorError| Failure::wrong(&format!("{file}: {}", error.place), &error.found, &error.expected, &error.hint);

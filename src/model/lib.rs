@@ -26,3 +26,9 @@ pub mod drafting;
 pub mod odd;
 
 mod loading;
+
+// Shared with the other crates of the workspace; not part of the library's interface.
+#[doc(hidden)]
+pub mod input;
+#[doc(hidden)]
+pub mod markdown;

@@ -35,7 +35,7 @@ impl Scenario {
     /// Everything that is wrong with the file or an edit, each with its place.
     pub fn review(path: &Path, sets: &[(String, String)]) -> Result<(Scenario, Vec<Problem>, Vec<String>), Problems> {
         let shown = path.display().to_string();
-        let text = std::fs::read_to_string(path).map_err(|error| load::unreadable(&shown, &error))?;
+        let text = crate::input::read_toml(path).map_err(|error| load::unreadable(&shown, &error))?;
         let (scenario, mut warnings) = load::parse(&shown, &text, path.parent(), sets, &TABLES).and_then(that_fits)?;
         let untried = crate::drafting::review(&scenario, &load::edited(&shown, &text, sets)?, &mut warnings);
         load::sort(&mut warnings, &shown);

@@ -5,6 +5,7 @@ use crate::cli::telling::wrapped_after;
 use crate::scenario::Scenario;
 use crate::story::constitution::Chapter;
 use crate::text::{capital, visible, width};
+use folkmoot_model::markdown::literal;
 
 const PREMISE: &str = "\"Power\" supposes that everybody takes part. Where some stay away, fewer may carry or stop a request.";
 
@@ -54,12 +55,4 @@ pub fn hanging(mark: &str, paragraph: &str) -> String {
         return String::new();
     }
     wrapped_after(mark, &visible(paragraph).replace(" %", "\u{a0}%"), &" ".repeat(width(mark))).replace("\u{a0}%", " %")
-}
-
-/// Text in which no name is taken for markup.
-fn literal(text: &str) -> String {
-    visible(text)
-        .chars()
-        .flat_map(|letter| "\\`*_[]<>&#~$".contains(letter).then_some('\\').into_iter().chain([letter]))
-        .collect()
 }

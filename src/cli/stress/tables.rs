@@ -60,7 +60,7 @@ pub fn with_attacks<'a>(output: Output<'a>, attacks: &[(String, &Attack)]) -> Ou
 
 /// Takes away what an earlier search has left and this one does not replace, or it would be read as part of this answer.
 pub fn without_older<'a>(mut output: Output<'a>, folder: &Path) -> Output<'a> {
-    let Ok(older) = std::fs::read_to_string(folder.join(ATTACKS)) else { return output };
+    let Ok(older) = folkmoot_model::input::Limit::SMALL.read_text(&folder.join(ATTACKS)) else { return output };
     let is_plan =
         |name: &&str| name.strip_suffix(".toml").is_some_and(|stem| stem.chars().all(|c| c.is_ascii_alphanumeric() || c == '-'));
     let plans = older.lines().filter_map(|line| line.split(',').next()).filter(is_plan);

@@ -7,13 +7,13 @@
 
 mod tables;
 
+use crate::markdown::{code, literal};
 use crate::metrics;
 use crate::scenario::{BodyKind, Scenario, Stipulation};
 use crate::story::plan_in_words;
 use crate::story::words::{length, list};
 use folkmoot_base::rules::Asks;
 use folkmoot_base::rules::route::Judge;
-use folkmoot_base::text::visible;
 use folkmoot_base::units::Ticks;
 
 /// All seven elements. Submodels that the scenario has no use for are only named.
@@ -24,10 +24,7 @@ pub fn describe(scenario: &Scenario, stipulations: &[Stipulation], rules: &str) 
     let drawn = if scenario.people_fixed { "once for all replicates" } else { "anew in each replicate" };
     let input = "The model uses no input data to represent processes that vary in time.\n";
     let elements = [
-        (
-            "Purpose and patterns",
-            format!("The question: *{}*\n\n{}", visible(scenario.question.trim()), include_str!("purpose.md")),
-        ),
+        ("Purpose and patterns", format!("The question: *{}*\n\n{}", literal(&scenario.question), include_str!("purpose.md"))),
         ("Entities, state variables and scales", format!("{}\n{}", include_str!("entities.md"), scales(scenario))),
         ("Process overview and scheduling", include_str!("schedule.md").to_owned()),
         ("Design concepts", format!("{}\n{}", include_str!("concepts.md"), observation(scenario))),
@@ -40,10 +37,10 @@ pub fn describe(scenario: &Scenario, stipulations: &[Stipulation], rules: &str) 
     ];
     let mut text = format!(
         "# {}: description of the model\n\nThe description follows the ODD protocol (Overview, Design concepts, Details; Grimm et al. 2006,\n\
-         2020). The model is Folkmoot {}, as the scenario `{}` configures it.\n",
-        visible(if scenario.title.is_empty() { &scenario.name } else { &scenario.title }),
+         2020). The model is Folkmoot {}, as the scenario {} configures it.\n",
+        literal(if scenario.title.is_empty() { &scenario.name } else { &scenario.title }),
         env!("CARGO_PKG_VERSION"),
-        scenario.name
+        code(&scenario.name)
     );
     text.extend((1..).zip(elements).map(|(n, (heading, body))| format!("\n## {n}. {heading}\n\n{body}")));
     let outputs = metrics::all().map(|metric| (metric.id, metric.definition));
@@ -59,8 +56,8 @@ fn scales(scenario: &Scenario) -> String {
     let [tick, horizon] = [Ticks(1), scenario.horizon].map(|ticks| length(scenario.clock, ticks));
     let groups = scenario.groups.iter().enumerate().map(|(idx, group)| {
         let seats = scenario.bodies.iter().filter(|body| body.groups.iter().any(|id| id.idx() == idx));
-        let seats: Vec<String> = seats.map(|body| body.name.clone()).collect();
-        vec![group.name.clone(), group.count.to_string(), if seats.is_empty() { "none".to_owned() } else { list(&seats) }]
+        let seats: Vec<String> = seats.map(|body| literal(&body.name)).collect();
+        vec![literal(&group.name), group.count.to_string(), if seats.is_empty() { "none".to_owned() } else { list(&seats) }]
     });
     let groups = tables::table(&["group", "parties", "bodies"], groups);
     format!("A tick is {tick}, a run {horizon}. The space of issues has the dimension {}.\n\n{groups}", scenario.space.axes)
@@ -81,8 +78,8 @@ fn submodels(scenario: &Scenario, rules: &str) -> String {
     let stages = || scenario.kinds.iter().flat_map(|kind| &kind.route);
     let routes = format!("{}\n{}\n{rules}", include_str!("routes.md"), tables::mechanisms(scenario));
     let plan = plan_in_words(scenario).map(|(who, moves)| {
-        let moves: String = moves.iter().map(|step| format!("- It {step}.\n")).collect();
-        format!("{}\nHere the adversary is {who}.\n\n{moves}", include_str!("adversary.md"))
+        let moves: String = moves.iter().map(|step| format!("- {}\n", literal(&format!("It {step}.")))).collect();
+        format!("{}\nHere the adversary is {}.\n\n{moves}", include_str!("adversary.md"), literal(&who))
     });
     let all = [
         ("Proposals", include_str!("proposals.md"), true),

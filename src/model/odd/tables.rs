@@ -1,5 +1,6 @@
 //! The tables of a description: every parameter with its value, meaning and warrant.
 
+use crate::markdown::{code, literal};
 use crate::scenario::{MECHANISMS, Scenario, Stipulation, Term, Warrant};
 use folkmoot_base::text::visible;
 
@@ -34,8 +35,8 @@ pub fn parameters(stipulations: &[Stipulation]) -> String {
         };
         let source = if evidence.is_empty() { warrant.to_owned() } else { format!("{warrant}: {evidence}") };
         vec![
-            format!("`{}`", Stipulation::key(&alike)),
-            Stipulation::values(&alike, stipulations),
+            code(Stipulation::key(&alike)),
+            Stipulation::values_with(&alike, stipulations, code, literal),
             format!("{}{chosen}", term.meaning),
             source,
         ]

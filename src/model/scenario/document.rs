@@ -18,6 +18,9 @@ use std::ops::Range;
 use toml::Spanned;
 use toml::de::{DeTable, DeValue};
 
+/// Stages that a route may have.
+pub const MOST_STAGES: usize = 100;
+
 /// A value and its place.
 pub type Node<'t> = Spanned<DeValue<'t>>;
 
@@ -210,6 +213,10 @@ pub fn name_stages(root: &mut DeTable) {
     for (_, kind) in kinds.iter_mut() {
         let DeValue::Table(kind) = kind.get_mut() else { continue };
         let Some(DeValue::Array(route)) = kind.get_mut("route").map(Spanned::get_mut) else { continue };
+        // The reader rejects a longer route, and naming its stages would take cubic time.
+        if route.len() > MOST_STAGES {
+            continue;
+        }
         let mut taken: Vec<String> = route.iter().filter_map(name_of).map(str::to_owned).collect();
         for stage in route.iter_mut() {
             let span = stage.span();

@@ -3,8 +3,10 @@
 use super::document::Document;
 use super::file::{AdversaryFile, ScenarioFile};
 use super::problem::{Problem, Problems, Severity};
-use super::{Scenario, plain, read, resolve, retired, set, table, write};
+use super::{Scenario, plain, read, report, resolve, retired, set, table, write};
+use crate::input::{MAX_ROWS, TooLarge};
 use serde::Deserialize;
+use std::cell::LazyCell;
 use std::io::{Error, ErrorKind};
 use std::path::Path;
 use toml_edit::{DocumentMut, Item};
@@ -22,7 +24,7 @@ pub struct Tables {
 /// Reads a file after the given edits.
 pub fn load(path: &Path, sets: &[(String, String)], results: &Tables) -> Result<(Scenario, Vec<Problem>), Problems> {
     let shown = path.display().to_string();
-    let text = std::fs::read_to_string(path).map_err(|error| unreadable(&shown, &error))?;
+    let text = crate::input::read_toml(path).map_err(|error| unreadable(&shown, &error))?;
     parse(&shown, &text, path.parent(), sets, results)
 }
 
@@ -38,16 +40,17 @@ pub fn parse(
     let retired = retired::remove(&mut document);
     let (mut file, mut problems) = read::read(&document)?;
     problems.extend(retired);
-    problems.extend(plain::doubtful(&document));
-    problems.extend(tables(folder, &document, &mut file));
+    report::extend(&mut problems, Severity::Warning, plain::doubtful(&document));
+    tables(folder, &document, &mut file, &mut problems);
     // With a rule that an edit took out there is nothing to compare; one that never was there is a slip.
-    let was_there = |path: &str| Document::parse(shown, text).is_ok_and(|before| before.says(path));
+    let before = LazyCell::new(|| Document::parse(shown, text).ok().filter(|_| !sets.is_empty()));
+    let was_there = |path: &str| before.as_ref().is_some_and(|before| before.says(path));
     file.without.retain(|path| document.says(path) || !was_there(path));
     let complete = !problems.iter().any(|problem| problem.severity == Severity::Error);
     resolve::fill(&mut file);
     let name = Path::new(shown).file_stem().map_or_else(String::new, |stem| stem.to_string_lossy().into_owned());
     let (mut scenario, found) = resolve::resolve(&document, &file, &name, complete, results);
-    problems.extend(found);
+    found.into_iter().for_each(|problem| report::add(&mut problems, problem));
     sort(&mut problems, shown);
     let (errors, warnings): (Vec<_>, Vec<_>) = problems.into_iter().partition(|problem| problem.severity == Severity::Error);
     if !errors.is_empty() {
@@ -94,7 +97,9 @@ pub fn edited<'t>(shown: &'t str, text: &'t str, sets: &'t [(String, String)]) -
 
 /// In the order of the files, the scenario's first; what concerns a file as a whole comes before its lines.
 pub fn sort(problems: &mut [Problem], shown: &str) {
-    problems.sort_by_key(|problem| (problem.file != shown, problem.file.clone(), problem.span.as_ref().map(|span| span.start)));
+    problems.sort_by_key(|problem| {
+        (report::is_note(problem), problem.file != shown, problem.file.clone(), problem.span.as_ref().map(|span| span.start))
+    });
 }
 
 /// The author's text with every table of people written out, so that it stands alone; `resolved` is what it means.
@@ -114,6 +119,9 @@ pub fn portable(text: &str, resolved: &str) -> String {
 
 /// The problem of a file that cannot be read.
 pub fn unreadable(shown: &str, error: &Error) -> Problem {
+    if let Some(too_large) = TooLarge::of(error) {
+        return Problem::of_file(shown, too_large.to_string()).hint(too_large.hint);
+    }
     match error.kind() {
         ErrorKind::NotFound => Problem::of_file(shown, "expected a file, found nothing of this name")
             .hint("check the path; `folkmoot new partnership` writes a scenario to start from"),
@@ -127,34 +135,37 @@ pub fn unreadable(shown: &str, error: &Error) -> Problem {
     }
 }
 
-/// Puts the rows of every table in place of its name.
-fn tables(folder: Option<&Path>, document: &Document, file: &mut ScenarioFile) -> Vec<Problem> {
-    let mut problems = Vec::new();
+/// Puts the rows of every table in place of its name, and adds what is wrong with the tables to `problems`.
+fn tables(folder: Option<&Path>, document: &Document, file: &mut ScenarioFile, problems: &mut Vec<Problem>) {
+    let mut n_rows = 0;
     for (name, group) in &mut file.people.0 {
         let Some(csv) = &group.table else { continue };
         let place = format!("people.{name}.table");
-        if !group.members.is_empty() {
-            problems.push(document.at(&place, "a group has a `table` or `members`, not both").hint("take one of the two out"));
-            continue;
-        }
-        let Some(folder) = folder else {
-            problems.push(document.at(&place, "a table can only be read beside a file").hint("list the `members` here"));
-            continue;
-        };
-        let path = folder.join(csv);
-        if !path.is_file() {
-            let problem = document.at(&place, format!("there is no table `{}`", path.display()));
-            problems.push(problem.hint("the path starts from the folder of the scenario"));
-            continue;
-        }
-        match table::read_table(&path, &path.display().to_string()) {
-            Ok((members, warnings)) => {
-                group.members = members;
-                group.table = None;
-                problems.extend(warnings);
+        let wrong = |message: String, hint: &str| vec![document.at(&place, message).hint(hint)];
+        let found = match folder.map(|folder| folder.join(csv)) {
+            _ if n_rows > MAX_ROWS || report::is_full(problems, Severity::Error) => return,
+            _ if !group.members.is_empty() => {
+                wrong("a group has a `table` or `members`, not both".into(), "take one of the two out")
             }
-            Err(found) => problems.extend(found),
-        }
+            None => wrong("a table can only be read beside a file".into(), "list the `members` here"),
+            Some(path) if !path.is_file() => {
+                wrong(format!("there is no table `{}`", path.display()), "the path starts from the folder of the scenario")
+            }
+            Some(path) => match table::read_table(&path, &path.display().to_string()) {
+                Ok((members, _)) if n_rows + members.len() > MAX_ROWS => {
+                    n_rows += members.len();
+                    let message =
+                        format!("expected at most {MAX_ROWS} rows in all tables together, found {n_rows} with this one");
+                    wrong(message, "describe the smallest holders as a group with a `count`")
+                }
+                Ok((members, warnings)) => {
+                    n_rows += members.len();
+                    (group.members, group.table) = (members, None);
+                    warnings
+                }
+                Err(found) => found,
+            },
+        };
+        found.into_iter().for_each(|problem| report::add(problems, problem));
     }
-    problems
 }

@@ -24,6 +24,8 @@ mod quantity;
 mod queries;
 mod read;
 mod register;
+#[doc(hidden)]
+pub mod report;
 mod resolve;
 mod retired;
 mod schema;

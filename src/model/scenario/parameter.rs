@@ -58,7 +58,7 @@ impl Scenario {
 /// Asks something of a file as its author wrote it, after the edits.
 pub(super) fn authored<T>(path: &Path, sets: &[(String, String)], ask: impl FnOnce(&Document) -> T) -> Result<T, Problems> {
     let shown = path.display().to_string();
-    let text = std::fs::read_to_string(path).map_err(|error| load::unreadable(&shown, &error))?;
+    let text = crate::input::read_toml(path).map_err(|error| load::unreadable(&shown, &error))?;
     let mut author = Document::parse(&shown, &text)?;
     for (path, value) in sets {
         set::set(&mut author, path, value)?;

@@ -46,7 +46,7 @@ pub fn has_two_meanings(text: &str) -> bool {
 }
 
 /// A warning for every amount of money or votes that may be meant otherwise.
-pub fn doubtful(document: &Document) -> Vec<Problem> {
+pub fn doubtful(document: &Document) -> impl Iterator<Item = Problem> {
     let mut found = Vec::new();
     for (key, node) in document.root.iter() {
         collect(node, is_counted(key.get_ref()), &mut found);
@@ -56,7 +56,7 @@ pub fn doubtful(document: &Document) -> Vec<Problem> {
         let problem = document.problem(Some(span), format!("`{number}` is read as {read}: a point stands before a fraction"));
         Some(problem.hint(plainly(&number)?).warning())
     };
-    found.into_iter().filter_map(warning).collect()
+    found.into_iter().filter_map(warning)
 }
 
 fn collect(node: &Node, counted: bool, found: &mut Vec<(Range<usize>, String)>) {
@@ -85,7 +85,7 @@ mod tests {
                     [cells.b]\nwork = { size = { lognormal = { median = 5.000, sigma = 1.250 } } }\n\
                     [cells.c]\nwork = { size = 1500.125 }\n[cells.d]\nwork = { size = 0.125 }\n";
         let document = Document::parse("a.toml", text).expect("it is TOML");
-        let mut places: Vec<String> = doubtful(&document).iter().map(Problem::place).collect();
+        let mut places: Vec<String> = doubtful(&document).map(|problem| problem.place()).collect();
         places.sort();
         assert_eq!(places, ["a.toml:3:10", "a.toml:5:23", "a.toml:7:42"]);
     }

@@ -61,14 +61,24 @@ impl Stipulation {
 
     /// Their values, and whose each is unless `all` with that key have the same: `` `0.3` (board, staff); `0.5` (members) ``.
     pub fn values(alike: &[&Stipulation], all: &[Stipulation]) -> String {
+        Stipulation::values_with(alike, all, |value| format!("`{value}`"), str::to_owned)
+    }
+
+    /// As [`Stipulation::values`], with the given formatting of each value and of each list of owners.
+    pub(crate) fn values_with(
+        alike: &[&Stipulation],
+        all: &[Stipulation],
+        value: fn(&str) -> String,
+        owners: fn(&str) -> String,
+    ) -> String {
         let n_with_key = all.iter().filter(|other| other.is_like(alike[0])).count();
         let owner = |stipulation: &&Stipulation| {
             let names = stipulation.path.split('.').zip(stipulation.term.path.split('.')).filter(|(_, word)| *word == "*");
             names.map(|(name, _)| name).collect::<Vec<_>>().join(".")
         };
         let told = |same: &Vec<&Stipulation>| match alike.len() == 1 || same.len() == n_with_key {
-            true => format!("`{}`", same[0].value),
-            false => format!("`{}` ({})", same[0].value, same.iter().map(owner).collect::<Vec<_>>().join(", ")),
+            true => value(&same[0].value),
+            false => format!("{} ({})", value(&same[0].value), owners(&same.iter().map(owner).collect::<Vec<_>>().join(", "))),
         };
         grouped(alike.iter().copied(), |one, other| one.value == other.value).iter().map(told).collect::<Vec<_>>().join("; ")
     }

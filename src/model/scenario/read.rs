@@ -1,13 +1,15 @@
 //! From the tree to what the file says: every group, body, cell, stream and stage is read on its own, and every one of them
 //! reports all that is wrong with it.
 
-use super::document::{Document, Node, entries, entry_around};
+use super::document::{Document, MOST_STAGES, Node, entries, entry_around};
 use super::example::example;
 use super::file::{ByName, DecisionFile, ScenarioFile, StageFile};
-use super::problem::{Problem, Problems};
+use super::problem::{Problem, Problems, Severity};
+use super::report;
 use super::set::{SECTIONS, SETTINGS};
 use super::wording::{self, nearest};
 use serde::de::DeserializeOwned;
+use std::ops::Range;
 use toml::Spanned;
 use toml::de::{DeArray, DeTable, DeValue, ValueDeserializer};
 
@@ -20,8 +22,9 @@ const STAND_IN: &str = "schema = 1\nquestion = \"-\"\nhorizon = \"1 day\"";
 /// Names that a section may have, stages in a route too: beyond them every column of a table has thousands of others beside it.
 const MOST_NAMES: usize = 1000;
 
-/// Stages that a route may have.
-const MOST_STAGES: usize = 100;
+/// Entries of any list but `members`, and keys of any table but `[names]`. Some checks compare every pair of entries, and a table is
+/// read again after each error.
+const MAX_ENTRIES: usize = 2 * MOST_NAMES;
 
 /// What the document says as far as it can be read, and what is wrong with the rest. A file of another format is not looked at any
 /// further, nor one that lists more than anybody can mean.
@@ -54,7 +57,7 @@ pub fn read(document: &Document) -> Result<(ScenarioFile, Vec<Problem>), Problem
     file.fair = reader.settings("fair").unwrap_or_default();
     file.reputation = reader.settings("reputation");
     file.protest = reader.settings("protest");
-    Ok((file, reader.problems))
+    if reader.is_full() { Err(Problems(reader.problems)) } else { Ok((file, reader.problems)) }
 }
 
 fn check_schema(document: &Document) -> Result<(), Problems> {
@@ -89,7 +92,28 @@ fn check_lists(document: &Document) -> Result<(), Problems> {
         let route = kind.get_ref().as_table().and_then(|kind| kind.get("route")?.get_ref().as_array());
         too_many(&format!("decisions.{}.route", name.get_ref()), "stages", MOST_STAGES, route.map_or(0, |route| route.len()))?;
     }
-    Ok(())
+    let too_long = too_long("", &(0..0), document.root.len(), "keys");
+    match too_long.or_else(|| document.root.iter().find_map(|(key, node)| find_too_long(key.get_ref(), node))) {
+        Some((span, message)) => Err(document.problem(Some(span), message).hint("remove what is repeated or not needed").into()),
+        None => Ok(()),
+    }
+}
+
+/// Returns the place and message for the first list or table in `node` that exceeds [`MAX_ENTRIES`].
+fn find_too_long(key: &str, node: &Node) -> Option<(Range<usize>, String)> {
+    match node.get_ref() {
+        DeValue::Table(table) => too_long(key, &node.span(), table.len(), "keys")
+            .or_else(|| table.iter().find_map(|(key, node)| find_too_long(key.get_ref(), node))),
+        DeValue::Array(list) => {
+            too_long(key, &node.span(), list.len(), "entries").or_else(|| list.iter().find_map(|node| find_too_long("", node)))
+        }
+        _ => None,
+    }
+}
+
+fn too_long(key: &str, span: &Range<usize>, found: usize, what: &str) -> Option<(Range<usize>, String)> {
+    let is_exempt = matches!((key, what), ("members", "entries") | ("names", "keys"));
+    (found > MAX_ENTRIES && !is_exempt).then(|| (span.clone(), format!("expected at most {MAX_ENTRIES} {what}, found {found}")))
 }
 
 struct Reader<'d, 't> {
@@ -98,6 +122,14 @@ struct Reader<'d, 't> {
 }
 
 impl<'d, 't> Reader<'d, 't> {
+    fn is_full(&self) -> bool {
+        report::is_full(&self.problems, Severity::Error)
+    }
+
+    fn add(&mut self, problem: Problem) {
+        report::add(&mut self.problems, problem);
+    }
+
     /// The keys at the top of the file.
     fn top(&mut self) -> ScenarioFile {
         let keys = self.document.root.iter().filter(|(key, _)| !is_part(key.get_ref()));
@@ -112,11 +144,13 @@ impl<'d, 't> Reader<'d, 't> {
                 }
                 let problem = self.document.problem(None, format!("missing key `{}`", key.get_ref()));
                 let example = example(&[key.get_ref().as_ref()]).unwrap_or_default();
-                self.problems.push(problem.hint(format!("write it at the top of the file: `{example}`")));
+                self.add(problem.hint(format!("write it at the top of the file: `{example}`")));
                 table.insert(key, value);
             }
         }
-        self.every_error(Spanned::new(0..0, DeValue::Table(table)), &stand_in).expect("the keys that are needed stand in")
+        let file = self.every_error(Spanned::new(0..0, DeValue::Table(table)), &stand_in);
+        // The stand-ins replace every required key, so reading fails only where it stopped at too many errors.
+        file.unwrap_or_else(|| toml::from_str(STAND_IN).expect("the stand-in has every required key"))
     }
 
     fn section<T: DeserializeOwned>(&mut self, section: &str) -> ByName<T> {
@@ -134,7 +168,7 @@ impl<'d, 't> Reader<'d, 't> {
         let mut kinds = Vec::new();
         for (name, node) in self.tables("decisions") {
             let Some(table) = node.get_ref().as_table() else {
-                self.problems.push(document.problem(Some(node.span()), "expected a table with a `route`"));
+                self.add(document.problem(Some(node.span()), "expected a table with a `route`"));
                 continue;
             };
             let stages = table.get("route").and_then(|route| route.get_ref().as_array());
@@ -165,12 +199,13 @@ impl<'d, 't> Reader<'d, 't> {
         if node.get_ref().as_table().is_none() {
             let message = format!("expected a table of names, found {}", node.get_ref().type_str());
             let example = format!("write one table for each, as in `[{section}.name]`");
-            self.problems.push(self.document.problem(Some(node.span()), message).hint(example));
+            self.add(self.document.problem(Some(node.span()), message).hint(example));
         }
-        for (key, _) in entries(node).filter(|(key, _)| !is_name(key.get_ref())) {
-            let problem = self.document.problem(Some(key.span()), format!("`{}` cannot be a name here", key.get_ref()));
-            self.problems.push(problem.hint("use letters, digits, `_` and `-`; a dot would end the name in a path"));
-        }
+        let misnamed = entries(node).filter(|(key, _)| !is_name(key.get_ref())).map(|(key, _)| {
+            let problem = document.problem(Some(key.span()), format!("`{}` cannot be a name here", key.get_ref()));
+            problem.hint("use letters, digits, `_` and `-`; a dot would end the name in a path")
+        });
+        report::extend(&mut self.problems, Severity::Error, misnamed);
         entries(node).map(|(key, node)| (key.get_ref().to_string(), node)).collect()
     }
 
@@ -182,7 +217,7 @@ impl<'d, 't> Reader<'d, 't> {
         let mut rest = node;
         let mut removed: Vec<String> = Vec::new();
         let mut lost = false;
-        loop {
+        while !self.is_full() {
             let error = match T::deserialize(ValueDeserializer::from(rest.clone())) {
                 Ok(read) => return (!lost || !stand_in.is_empty()).then_some(read),
                 Err(error) => error,
@@ -191,7 +226,7 @@ impl<'d, 't> Reader<'d, 't> {
                 return None;
             }
             let problem = self.document.worded(&error, Some(span.clone()));
-            self.problems.push(self.with_hint(problem));
+            self.add(self.with_hint(problem));
             let around = error.span().filter(|error| *error != span);
             let (key, _) = around.as_ref().and_then(|error| entry_around(rest.get_ref().as_table()?, error))?;
             let DeValue::Table(table) = rest.get_mut() else { return None };
@@ -203,6 +238,7 @@ impl<'d, 't> Reader<'d, 't> {
             }
             removed.push(key);
         }
+        None
     }
 
     /// Adds what may stand at a missing key, where the document knows.

@@ -98,8 +98,8 @@ impl Axis {
     /// The first value that is listed again.
     pub fn repeated(&self) -> Option<&Value> {
         let Domain::Listed(values) = &self.levels else { return None };
-        let is_again = |(n, value): &(usize, &Value)| values[..*n].iter().any(|before| before.text == value.text);
-        values.iter().enumerate().find(is_again).map(|(_, value)| value)
+        let mut seen = std::collections::BTreeSet::new();
+        values.iter().find(|value| !seen.insert(&value.text))
     }
 
     /// The value at a place between 0 and 1, where the axes above have these values.

@@ -46,6 +46,9 @@ pub struct Walks {
 /// Most settings that a design may have: every one is held in memory.
 pub const MOST: usize = 100_000;
 
+/// Most axes in `[levers]`, in `[worlds]` or in a table of points.
+pub const MAX_AXES: usize = 1000;
+
 /// Most values that they may have together.
 const MOST_VALUES: usize = 3_000_000;
 

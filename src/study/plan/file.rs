@@ -12,10 +12,13 @@
 //! ```
 
 use super::axis::{Axis, Value};
-use super::design::Design;
+use super::design::{Design, MAX_AXES};
 use super::replicates::Replicates;
 use super::{analysis, copies, table};
-use folkmoot_model::scenario::{Document, Length, Node, Problem, Problems, Seed, entries, nearest_or_all, unreadable};
+use folkmoot_model::input::{Limit, read_toml};
+use folkmoot_model::scenario::{
+    Document, Length, Node, Problem, Problems, Seed, Severity, entries, nearest_or_all, report, unreadable,
+};
 use serde::Deserialize;
 use serde::de::IgnoredAny;
 use std::collections::BTreeMap;
@@ -111,12 +114,12 @@ pub struct Experiment<'t> {
 /// # Errors
 /// When it cannot be read.
 pub fn text(path: &Path) -> Result<String, Problems> {
-    read_or(path, "check the path; `folkmoot new --experiment` writes one to start from")
+    read_or(path, Limit::of_toml(path), "check the path; `folkmoot new --experiment` writes one to start from")
 }
 
 /// The text of a file; `hint` is for whoever names one that is not there.
-pub fn read_or(path: &Path, hint: &str) -> Result<String, Problems> {
-    std::fs::read_to_string(path).map_err(|error| {
+pub fn read_or(path: &Path, limit: Limit, hint: &str) -> Result<String, Problems> {
+    limit.read_text(path).map_err(|error| {
         let problem = unreadable(&path.display().to_string(), &error);
         if error.kind() == ErrorKind::NotFound { problem.hint(hint).into() } else { problem.into() }
     })
@@ -124,7 +127,7 @@ pub fn read_or(path: &Path, hint: &str) -> Result<String, Problems> {
 
 /// Whether a file names a scenario, as experiments do and scenarios do not. One that cannot be read is none.
 pub fn is_experiment(path: &Path) -> bool {
-    let text = std::fs::read_to_string(path).unwrap_or_default();
+    let text = read_toml(path).unwrap_or_default();
     DeTable::parse_recoverable(&text).0.get_ref().contains_key("scenario")
 }
 
@@ -172,7 +175,7 @@ impl<'t> Experiment<'t> {
     /// # Errors
     /// When it cannot be read, at the place that names it.
     pub fn source(&self) -> Result<String, Problems> {
-        std::fs::read_to_string(&self.scenario).map_err(|error| {
+        read_toml(&self.scenario).map_err(|error| {
             let (shown, problem) =
                 (self.scenario.display().to_string(), |what| self.document.problem(Some(self.top.scenario.span()), what));
             if error.kind() == ErrorKind::NotFound {
@@ -232,17 +235,16 @@ fn section(document: &Document, name: &str, folder: &Path) -> Result<Section, Pr
     }
     for axis in &section.axes {
         if let Some((key, why)) = NO_AXES.iter().find(|(key, _)| *key == axis.path) {
-            problems.push(document.problem(Some(axis.span.clone()), format!("`{key}` cannot be varied")).hint(*why));
+            report::add(&mut problems, document.problem(Some(axis.span.clone()), format!("`{key}` cannot be varied")).hint(*why));
         }
     }
     // In a grid, a value that is there twice would make every point with it twice.
-    for (axis, value) in
-        section.axes.iter().filter_map(|axis| Some((axis, axis.repeated()?))).filter(|_| section.design == Design::Grid)
-    {
+    let repeated = section.axes.iter().filter(|_| section.design == Design::Grid).filter_map(|axis| {
+        let value = axis.repeated()?;
         let span = value.span.clone().unwrap_or(axis.span.clone());
-        let problem = document.problem(Some(span), format!("the value `{}` is there twice", value.text));
-        problems.push(problem.hint("take one of the two out"));
-    }
+        Some(document.problem(Some(span), format!("the value `{}` is there twice", value.text)).hint("take one of the two out"))
+    });
+    report::extend(&mut problems, Severity::Error, repeated);
     if let (Design::Table(file), true) = (&section.design, problems.is_empty()) {
         if let Some(axis) = section.axes.first() {
             let problem = document.problem(Some(axis.span.clone()), "a table has no axes beside it");
@@ -257,6 +259,9 @@ fn section(document: &Document, name: &str, folder: &Path) -> Result<Section, Pr
 /// A key holds an axis, or, without quotes around its dots, tables on the way to one.
 fn axes(document: &Document, at: (&str, Range<usize>), node: &Node, found: &mut Vec<Axis>, problems: &mut Vec<Problem>) {
     let (path, span) = at;
+    if report::is_full(problems, Severity::Error) || found.len() > MAX_AXES {
+        return;
+    }
     if let Some(table) = node.get_ref().as_table().filter(|table| leads_on(table)) {
         let mut inside: Vec<_> = table.iter().collect();
         inside.sort_by_key(|(key, _)| key.span().start);
@@ -267,7 +272,11 @@ fn axes(document: &Document, at: (&str, Range<usize>), node: &Node, found: &mut 
     }
     match Axis::read(document, path, span, node, found) {
         Ok(axis) => found.push(axis),
-        Err(wrong) => problems.extend(wrong.0),
+        Err(wrong) => report::extend(problems, Severity::Error, wrong.0),
+    }
+    if let Some(axis) = found.get(MAX_AXES) {
+        let problem = document.problem(Some(axis.span.clone()), format!("expected at most {MAX_AXES} axes, found more"));
+        report::add(problems, problem.hint("split the experiment"));
     }
 }
 

@@ -10,7 +10,7 @@ use super::wrong::{none_left, refuse_runs, refuse_two_seeds, tell};
 use super::{Role, called, copies, design, named, short};
 use crate::runs::{Identity, MODEL_VERSION, sha256};
 use folkmoot_model::metrics::{Column, Columns};
-use folkmoot_model::scenario::{Document, NONE, Problem, Problems, Scenario};
+use folkmoot_model::scenario::{Document, NONE, Problem, Problems, Scenario, Severity, report};
 use rayon::prelude::*;
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -191,6 +191,9 @@ impl Plan {
                     Ok(read) => read,
                     Err(found) => {
                         tell(&mut problems, found, experiment, &setting.values);
+                        if report::is_full(&problems, Severity::Error) {
+                            return Err(Problems(problems));
+                        }
                         continue;
                     }
                 };

@@ -4,7 +4,7 @@ use super::axis::{Domain, Form, Value};
 use super::constraint::Constraint;
 use super::file::{Experiment, Instead};
 use super::points::Combination;
-use folkmoot_model::scenario::{Document, MOST_RUNS, Problem, Problems};
+use folkmoot_model::scenario::{Document, MOST_RUNS, Problem, Problems, report};
 use std::cmp::Reverse;
 
 /// The seed of every point is that of its axis, or one for all.
@@ -67,7 +67,7 @@ pub fn tell(problems: &mut Vec<Problem>, found: Problems, experiment: &Experimen
             }
         };
         if !problems.contains(&problem) {
-            problems.push(problem);
+            report::add(problems, problem);
         }
     }
 }

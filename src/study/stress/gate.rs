@@ -9,6 +9,7 @@ use super::{Goal, Plan, Terms, plans_of};
 use crate::error::{Error, refusal};
 use folkmoot_base::stats::Kind;
 use folkmoot_base::units::{Money, Ratio};
+use folkmoot_model::input;
 use folkmoot_model::scenario::Scenario;
 use serde::{Deserialize, Serialize};
 use std::path::Path;
@@ -79,8 +80,10 @@ impl Gate {
     /// # Errors
     /// When it cannot be read, is no list of limits, or has one that cannot fail or cannot be shown.
     pub fn read(path: &Path) -> Result<Gate, Error> {
-        let text =
-            std::fs::read_to_string(path).map_err(|error| refusal(path, error.to_string(), "a file of limits", EXAMPLE))?;
+        let text = input::Limit::SMALL.read_text(path).map_err(|error| match input::TooLarge::of(&error) {
+            Some(size) => refusal(path, &size.found, &size.expected, size.hint),
+            None => refusal(path, error.to_string(), "a file of limits", EXAMPLE),
+        })?;
         let gate: Gate = toml::from_str(&text).map_err(|error| {
             let line = 1 + text.bytes().take(error.span().map_or(0, |span| span.start)).filter(|byte| *byte == b'\n').count();
             let (found, hint) = error.message().split_once('\n').unwrap_or((error.message(), EXAMPLE));

@@ -31,7 +31,7 @@ pub struct About {
 impl About {
     /// Reads it.
     pub fn of(folder: &Path, manifest: Option<&Manifest>) -> About {
-        let text = |name: &str| std::fs::read_to_string(folder.join(name)).ok();
+        let text = |name: &str| folkmoot_model::input::read_toml(&folder.join(name)).ok();
         let document = |name: &str| text(name).and_then(|text| text.parse::<toml::Table>().ok());
         // Beside runs of one scenario an experiment is somebody's plan.
         let swept = manifest.is_none_or(|manifest| manifest.sweep.is_some()).then(|| document("experiment.toml")).flatten();

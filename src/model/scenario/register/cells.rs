@@ -6,6 +6,7 @@
 //! # Why not the `csv` package
 //! It does not say where a cell stands, reads on to the end of the file where a quote is never closed, and sees no quote behind a blank.
 
+use crate::input::{MAX_CELL_BYTES, MAX_CELLS};
 use folkmoot_base::text::{is_hidden, unguarded};
 use std::ops::Range;
 
@@ -46,28 +47,59 @@ pub fn text_of(bytes: Vec<u8>) -> Result<String, (String, &'static str)> {
     Ok(text.trim_start_matches('\u{FEFF}').replace("\r\n", "\n").replace('\r', "\n"))
 }
 
-/// The rows of a text whose cells stand between separators; else the place of a quote that is never closed.
-pub fn rows(text: &str, separator: char) -> Result<Vec<Vec<Cell>>, Range<usize>> {
-    let (mut rows, mut row, mut at) = (Vec::new(), Vec::new(), 0);
-    while at < text.len() {
-        let (cell, end) = cell(text, at, separator)?;
-        row.push(cell);
-        let ends_row = !text[end..].starts_with(separator);
-        if ends_row {
-            rows.push(std::mem::take(&mut row));
-        } else if end + separator.len_utf8() == text.len() {
-            row.push(Cell { text: String::new(), span: text.len()..text.len() });
+/// Columns of a table: as many as a spreadsheet has.
+pub const MAX_COLUMNS: usize = 16_384;
+
+/// Why a text could not be split into cells.
+#[derive(Debug, PartialEq, Eq)]
+pub enum Unreadable {
+    /// The quote at this place is never closed.
+    OpenQuote(Range<usize>),
+    /// There are more rows than the caller allows.
+    TooManyRows,
+    /// A row exceeds [`MAX_COLUMNS`].
+    TooManyColumns,
+    /// The rows together exceed [`MAX_CELLS`], and one more row for the header.
+    TooManyCells,
+    /// The cell that starts in this line exceeds [`MAX_CELL_BYTES`].
+    CellTooLong { line: usize },
+}
+
+/// Splits a text into rows of cells, leaving out blank rows. Stops as soon as a limit is exceeded.
+pub fn rows(text: &str, separator: char, max_rows: usize) -> Result<Vec<Vec<Cell>>, Unreadable> {
+    let (mut rows, mut row, mut at, mut n_cells) = (Vec::new(), Vec::new(), 0, 0);
+    while at < text.len() || !row.is_empty() {
+        let (cell, end) = cell(text, at, separator).map_err(Unreadable::OpenQuote)?;
+        if end - at > MAX_CELL_BYTES {
+            return Err(Unreadable::CellTooLong { line: 1 + text[..at].matches('\n').count() });
         }
+        row.push(cell);
         at = end + text[end..].chars().next().map_or(0, char::len_utf8);
+        if row.len() > MAX_COLUMNS {
+            return Err(Unreadable::TooManyColumns);
+        } else if text[end..].starts_with(separator) {
+            continue;
+        }
+        if !row.iter().all(Cell::is_blank) {
+            n_cells += row.len();
+            rows.push(row.drain(..).collect());
+        }
+        row.clear();
+        if rows.len() > max_rows {
+            return Err(Unreadable::TooManyRows);
+        } else if n_cells > MAX_CELLS + MAX_COLUMNS {
+            return Err(Unreadable::TooManyCells);
+        }
     }
-    rows.extend((!row.is_empty()).then_some(row));
     Ok(rows)
 }
 
 /// The cell that begins at a place, and where the separator or the line feed behind it stands.
 fn cell(text: &str, start: usize, separator: char) -> Result<(Cell, usize), Range<usize>> {
     let ends = |c: char| c == separator || c == '\n';
-    let rest = |from: usize| text[from..].find(ends).map_or(text.len(), |length| from + length);
+    // Separators are ASCII, and a search by bytes is several times faster.
+    let is_end = |byte: &u8| ends(char::from(*byte));
+    let rest = |from: usize| text.as_bytes()[from..].iter().position(is_end).map_or(text.len(), |length| from + length);
     let before = text[start..].find(|c: char| ends(c) || !is_blank(c)).map_or(text.len(), |length| start + length);
     if !text[before..].starts_with('"') {
         let end = rest(before);
@@ -94,7 +126,7 @@ fn cell(text: &str, start: usize, separator: char) -> Result<(Cell, usize), Rang
 
 /// Whether a character leaves no ink: spaces of all widths, and those of no width at all.
 pub fn is_blank(c: char) -> bool {
-    c.is_whitespace() || is_hidden(c) || matches!(c, '\u{AD}' | '\u{180E}' | '\u{200C}' | '\u{200D}')
+    !c.is_ascii_graphic() && (c.is_whitespace() || is_hidden(c) || matches!(c, '\u{AD}' | '\u{180E}' | '\u{200C}' | '\u{200D}'))
 }
 
 #[cfg(test)]
@@ -103,7 +135,7 @@ mod tests {
 
     #[track_caller]
     fn check(text: &str, expected: &[&[&str]]) {
-        let rows = rows(text, ',').expect("all quotes are closed");
+        let rows = rows(text, ',', 9).expect("all quotes are closed");
         let rows: Vec<Vec<&str>> = rows.iter().map(|row| row.iter().map(|cell| cell.text.as_str()).collect()).collect();
         assert_eq!(rows, expected, "{text:?}");
     }
@@ -114,10 +146,10 @@ mod tests {
         check("a,b\n1,2", &[&["a", "b"], &["1", "2"]]);
         check("'=1+1,\"'@x\",'t\n", &[&["=1+1", "@x", "'t"]]);
         check("a,b\n1,2\n", &[&["a", "b"], &["1", "2"]]);
-        check("a,\n,\n\nb,", &[&["a", ""], &["", ""], &[""], &["b", ""]]);
+        check("a,\n,\n\nb,", &[&["a", ""], &["b", ""]]);
         check("\" a,\nb \" , \"say \"\"b\"\"\"\nc", &[&["a,\nb", "say \"b\""], &["c"]]);
         check("\u{A0}Ada\u{202F},5\" nail, \u{200B}", &[&["Ada", "5\" nail", ""]]);
-        assert_eq!(rows("a,\"b\nc", ','), Err(2..4));
+        assert_eq!(rows("a,\"b\nc", ',', 9), Err(Unreadable::OpenQuote(2..4)));
     }
 
     #[test]

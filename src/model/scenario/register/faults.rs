@@ -1,6 +1,7 @@
 //! What is wrong with a table, each with its place; a fault that runs through the whole file is told once.
 
 use crate::scenario::problem::{Problem, Severity};
+use crate::scenario::report;
 use std::collections::BTreeMap;
 use std::ops::Range;
 use std::sync::Arc;
@@ -51,21 +52,37 @@ pub const WIDTH: &str = "cells";
 /// Faults of a kind that are told one by one.
 const TOLD: usize = 3;
 
-/// The faults as problems, in the order in which they were found.
-pub fn told(faults: &[Fault], n_rows: usize) -> Vec<Problem> {
-    let mut alike: BTreeMap<&str, usize> = BTreeMap::new();
-    faults.iter().filter_map(|fault| fault.kind).for_each(|kind| *alike.entry(kind).or_default() += 1);
-    let mut problems = Vec::new();
-    for Fault { kind, place, message, hint, severity } in faults {
-        let Some(more) = kind.map_or(Some(0), |kind| alike.get(kind).map(|n| n - 1)) else { continue };
-        let throughout = more >= TOLD || (*kind == Some(WIDTH) && more > 0 && more + 1 == n_rows);
-        let message = and_alike(message.clone(), if throughout { more } else { 0 });
-        problems.push(Problem { severity: *severity, ..place.problem(message).hint(hint) });
-        if let Some(kind) = kind.filter(|_| throughout) {
-            alike.remove(kind);
+/// The faults of a table. Of each kind only those that can be listed are kept; the others are counted.
+#[derive(Default)]
+pub struct Faults {
+    kept: Vec<Fault>,
+    counts: BTreeMap<&'static str, usize>,
+}
+
+impl Faults {
+    /// Records a fault.
+    pub fn push(&mut self, fault: Fault) {
+        let count = fault.kind.map(|kind| *self.counts.entry(kind).and_modify(|count| *count += 1).or_insert(1));
+        if count.is_none_or(|count| count <= TOLD) {
+            self.kept.push(fault);
         }
     }
-    problems
+
+    /// Returns the faults as problems, in the order in which they were found.
+    pub fn problems(&self, n_rows: usize) -> Vec<Problem> {
+        let (mut alike, mut problems) = (self.counts.clone(), Vec::new());
+        for Fault { kind, place, message, hint, severity } in &self.kept {
+            let Some(more) = kind.map_or(Some(0), |kind| alike.get(kind).map(|n| n - 1)) else { continue };
+            let throughout = more >= TOLD || (*kind == Some(WIDTH) && more > 0 && more + 1 == n_rows);
+            let message = and_alike(message.clone(), if throughout { more } else { 0 });
+            let problem = || Problem { severity: *severity, ..place.problem(message).hint(hint) };
+            report::extend(&mut problems, *severity, std::iter::once_with(problem));
+            if let Some(kind) = kind.filter(|_| throughout) {
+                alike.remove(kind);
+            }
+        }
+        problems
+    }
 }
 
 /// A message about one row that stands for others too: each has the whole text with it, and there may be a million.

@@ -15,8 +15,9 @@ pub use figure::Figure;
 
 use super::problem::{Problem, Problems, Severity};
 use super::wording;
-use cells::{Cell, is_blank};
-use faults::{Fault, Source, WIDTH};
+use crate::input::{Limit, MAX_CELL_BYTES, MAX_CELLS, MAX_ROWS, TooLarge};
+use cells::{Cell, MAX_COLUMNS, Unreadable, is_blank};
+use faults::{Fault, Faults, Source, WIDTH};
 use std::collections::BTreeMap;
 use std::path::Path;
 use std::sync::Arc;
@@ -37,7 +38,7 @@ pub struct Register {
     mark: Option<char>,
     /// Columns that are read besides names.
     figures: Vec<usize>,
-    faults: Vec<Fault>,
+    faults: Faults,
 }
 
 impl Register {
@@ -46,8 +47,10 @@ impl Register {
     /// * `shown`: the file as messages call it.
     /// * `known`: columns that a table may have; one of them must be there.
     pub fn read(path: &Path, shown: &str, known: &[&str]) -> Result<Register, Problems> {
-        let bytes = std::fs::read(path)
-            .map_err(|error| super::unreadable(shown, &error).hint("name a table that is there and may be read"))?;
+        let bytes = Limit::TABLE.read(path).map_err(|error| match super::unreadable(shown, &error) {
+            problem if TooLarge::of(&error).is_some() => problem,
+            problem => problem.hint("name a table that is there and may be read"),
+        })?;
         let text = cells::text_of(bytes)
             .map_err(|(found, hint)| Problem::of_file(shown, format!("expected a table as text, found {found}")).hint(hint))?;
         Register::parse(text, shown, known)
@@ -56,19 +59,37 @@ impl Register {
     /// The same of a text with plain line feeds.
     pub fn parse(text: String, shown: &str, known: &[&str]) -> Result<Register, Problems> {
         let separator = separator(&text, known);
-        let cells = cells::rows(&text, separator);
+        let cells = cells::rows(&text, separator, MAX_ROWS + HEAD);
         let source = Arc::new(Source { file: shown.to_owned(), text });
         let place = |span| Place { source: Arc::clone(&source), span };
-        let mut rows = cells.map_err(|open| {
-            let hint = "a quote at the start of a cell needs another at its end; one within it is written twice";
-            place(open).problem("expected a quote at the end of this cell, found none").hint(hint)
+        let too_many = |max: usize, what: &str| {
+            let problem = Problem::of_file(shown, format!("expected a table of at most {max} {what}, found more"));
+            problem.hint("remove the columns that are not read, and the rows of the smallest holders")
+        };
+        let mut rows = cells.map_err(|unreadable| match unreadable {
+            Unreadable::OpenQuote(span) => {
+                let hint = "a quote at the start of a cell needs another at its end; one within it is written twice";
+                place(span).problem("expected a quote at the end of this cell, found none").hint(hint)
+            }
+            Unreadable::CellTooLong { line } => {
+                let message = format!("expected a cell of at most {MAX_CELL_BYTES} bytes, found a longer one in line {line}");
+                Problem::of_file(shown, message).hint("shorten it, or look there for a quote that is closed many rows later")
+            }
+            Unreadable::TooManyRows => too_many(MAX_ROWS, "rows"),
+            Unreadable::TooManyColumns => too_many(MAX_COLUMNS, "columns"),
+            Unreadable::TooManyCells => too_many(MAX_CELLS, "cells"),
         })?;
-        rows.retain(|row| !row.iter().all(Cell::is_blank));
         let n_known = |row: &Vec<Cell>| row.iter().filter(|cell| known.contains(&name_of(cell).as_str())).count();
         let most = rows.iter().take(HEAD).map(n_known).max().unwrap_or(0);
         let head = rows.iter().position(|row| n_known(row) == most);
         let mut columns = head.map_or_else(Vec::new, |head| rows.drain(..=head).next_back().unwrap_or_default());
         columns.truncate(filled(&columns));
+        if rows.len() > MAX_ROWS {
+            return Err(too_many(MAX_ROWS, "rows").into());
+        } else if rows.len().saturating_mul(columns.len()) > MAX_CELLS {
+            // Short rows are about to be padded to the width of the header.
+            return Err(too_many(MAX_CELLS, "cells").into());
+        }
         if let Some((first, last)) = columns.first().zip(columns.last()).filter(|_| most == 0)
             && columns.iter().all(|column| heads::meant(&name_of(column), known).is_none())
         {
@@ -78,7 +99,7 @@ impl Register {
         }
         let read = |column: &Cell| name_of(column) != "name" && known.contains(&name_of(column).as_str());
         let figures = columns.iter().enumerate().filter(|(_, column)| read(column)).map(|(at, _)| at).collect();
-        let mut register = Register { source, columns, rows: Vec::new(), mark: None, figures, faults: Vec::new() };
+        let mut register = Register { source, columns, rows: Vec::new(), mark: None, figures, faults: Faults::default() };
         register.check_columns(known);
         register.take_in(rows, separator);
         Ok(register)
@@ -156,7 +177,7 @@ impl Register {
 
     /// Everything that was noted; what many rows have in common is said once.
     pub fn problems(&self) -> Vec<Problem> {
-        faults::told(&self.faults, self.rows.len())
+        self.faults.problems(self.rows.len())
     }
 
     fn check_columns(&mut self, known: &[&str]) {

@@ -4,6 +4,8 @@ use super::faults::Fault;
 use super::figure::Figure;
 use super::{Cell, NAMED_TWICE, Register, repeated};
 use crate::scenario::problem::Severity;
+use std::collections::BTreeSet;
+use std::sync::LazyLock;
 
 /// What is expected of a row.
 const MEMBER: &str = "a member in every row";
@@ -108,6 +110,7 @@ impl Register {
 fn is_sum(name: &str) -> bool {
     let name = name.to_lowercase().replace(['-', '_'], " ");
     let inked = |text: &str| text.trim_matches(|c: char| !c.is_alphabetic()).split_whitespace().collect::<Vec<_>>().join(" ");
-    let is_listed = |name: String| SUMS.split([',', '\n']).any(|sum| !name.is_empty() && sum.trim() == name);
+    static LISTED: LazyLock<BTreeSet<&str>> = LazyLock::new(|| SUMS.split([',', '\n']).map(str::trim).collect());
+    let is_listed = |name: String| !name.is_empty() && LISTED.contains(name.as_str());
     inked(&name).split([':', '(', '=']).next().is_some_and(|name| is_listed(inked(name)))
 }

@@ -2,7 +2,8 @@
 
 use crate::scenario::document::Document;
 use crate::scenario::file::Length;
-use crate::scenario::problem::Problem;
+use crate::scenario::problem::{Problem, Severity};
+use crate::scenario::report;
 use folkmoot_base::units::{Ticks, gcd};
 
 /// The scenario's tick, and every length that was asked about.
@@ -25,9 +26,9 @@ impl Clockwork {
 
     /// A problem for every length that is not a whole number of ticks, or more of them than a run can count.
     pub fn problems(&self, document: &Document) -> Vec<Problem> {
-        let tick = self.tick.0;
+        let (tick, mut problems) = (self.tick.0, Vec::new());
         if tick == 0 {
-            return Vec::new();
+            return problems;
         }
         let common = self.asked.iter().fold(0, |common, (_, length)| gcd(common, length.0));
         let fits = |length: &Length| length.0.is_multiple_of(tick);
@@ -48,6 +49,7 @@ impl Clockwork {
             let message = format!("expected at most {} ticks, found {length} in ticks of {}{aside}", u32::MAX / 2, self.tick);
             document.at(place, message).hint("make the tick longer")
         };
-        unfit.map(problem).collect()
+        report::extend(&mut problems, Severity::Error, unfit.map(problem));
+        problems
     }
 }

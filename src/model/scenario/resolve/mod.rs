@@ -35,7 +35,7 @@ use super::example::way_out;
 use super::file::{DrawPeople, Length, Number, ScenarioFile};
 use super::load::Tables;
 use super::problem::{Problem, Severity};
-use super::{Scenario, Space};
+use super::{Scenario, Space, report};
 use clockwork::Clockwork;
 use folkmoot_base::rules::Defect;
 use folkmoot_base::units::{Clock, MAX_AXES, Point, Ratio, Ticks};
@@ -217,12 +217,12 @@ impl Resolver<'_, '_> {
     }
 
     fn error(&mut self, path: &str, message: impl Into<String>) {
-        let hint = way_out(&path.split('.').collect::<Vec<&str>>());
-        self.problems.push(Problem { hint, ..self.document.at(path, message) });
+        let hint = || way_out(&path.split('.').collect::<Vec<&str>>());
+        self.add(Severity::Error, |document| Problem { hint: hint(), ..document.at(path, message) });
     }
 
     fn error_with(&mut self, path: &str, message: impl Into<String>, hint: impl Into<String>) {
-        self.problems.push(self.document.at(path, message).hint(hint));
+        self.add(Severity::Error, |document| document.at(path, message).hint(hint));
     }
 
     /// Tells of drafting errors that cost nothing to find; the others are looked for by `check` alone.
@@ -230,12 +230,22 @@ impl Resolver<'_, '_> {
         for defect in defects {
             match defect.is_fatal {
                 true => self.refuse(&defect.path, defect.message, &defect.hint),
-                false => self.problems.push(self.document.warning(defect)),
+                false => self.add(Severity::Warning, |document| document.warning(defect)),
             }
         }
     }
 
     fn warn(&mut self, path: &str, message: impl Into<String>, hint: impl Into<String>) {
-        self.problems.push(self.document.at(path, message).hint(hint).warning());
+        self.add(Severity::Warning, |document| document.at(path, message).hint(hint).warning());
+    }
+
+    /// Adds a problem. `make` is not called once the list is full.
+    fn add(&mut self, severity: Severity, make: impl FnOnce(&Document) -> Problem) {
+        report::extend(&mut self.problems, severity, std::iter::once_with(|| make(self.document)));
+    }
+
+    /// Returns whether no more errors are listed, so that the search for a hint can be skipped.
+    fn is_full(&self) -> bool {
+        report::is_full(&self.problems, Severity::Error)
     }
 }

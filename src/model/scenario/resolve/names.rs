@@ -79,6 +79,9 @@ impl Resolver<'_, '_> {
         let known: Vec<String> = known.into_iter().map(str::to_owned).collect();
         let file = self.file;
         for name in file.names.keys().filter(|name| !known.contains(name)) {
+            if self.is_full() {
+                return;
+            }
             let known: Vec<&str> = known.iter().map(String::as_str).collect();
             let message = format!("there is no group, body, kind of decision or stage `{name}`");
             let hint = wording::nearest_or_all(name, &known).unwrap_or_default();
@@ -144,6 +147,9 @@ impl Resolver<'_, '_> {
         let names = table(&self.names);
         if let Some(found) = names.iter().position(|known| known == name) {
             return found;
+        }
+        if self.is_full() {
+            return 0;
         }
         let names: Vec<&str> = names.iter().map(String::as_str).collect();
         let hint = wording::nearest_or_all(name, &names).unwrap_or_default();

@@ -259,8 +259,10 @@ impl Resolver<'_, '_> {
 
     /// An error in a row.
     pub(super) fn error_in_row(&mut self, row: (&str, usize, &MemberFile), key: &str, message: String, hint: &str) {
-        let problem = self.in_row(row, key, message);
-        self.problems.push(problem.hint(hint));
+        if !self.is_full() {
+            let problem = self.in_row(row, key, message);
+            crate::scenario::report::add(&mut self.problems, problem.hint(hint));
+        }
     }
 
     /// A problem where a row is written: in the table, or in the list.

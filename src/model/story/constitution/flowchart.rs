@@ -62,7 +62,8 @@ pub fn flowcharts(scenario: &Scenario) -> Vec<Flowchart> {
 /// All of them as one diagram in the language of Mermaid.
 pub fn mermaid(charts: &[Flowchart]) -> String {
     let letter = |letter: char| if "\"#&<>`|\\$*_".contains(letter) { format!("#{};", u32::from(letter)) } else { letter.into() };
-    let literal = |text: &str| visible(text).chars().map(letter).collect::<String>();
+    // Mermaid reads `%%` as the start of a directive, even inside a label.
+    let literal = |text: &str| visible(text).chars().map(letter).collect::<String>().replace("%%", "#37;#37;");
     let mut text = "flowchart TD\n".to_owned();
     for (kind, chart) in charts.iter().enumerate() {
         for (idx, station) in chart.stations.iter().enumerate() {
