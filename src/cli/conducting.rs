@@ -11,8 +11,7 @@ use std::process::ExitCode;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
-/// Set by Ctrl-C.
-pub static STOP: AtomicBool = AtomicBool::new(false);
+pub use super::signals::STOP;
 
 /// Threads as asked for; else as many as Slurm gave the task, which nothing else may hold it to; else one per core. More than there are
 /// cores would wait for each other.
@@ -116,20 +115,8 @@ impl WorkArgs {
 
 /// Gets ready to run.
 pub fn begin() {
-    listen_for_interrupts();
+    super::signals::listen();
     keep_failed_runs_quiet();
-}
-
-/// The first Ctrl-C (or SIGTERM) ends the run tidily, the second at once.
-fn listen_for_interrupts() {
-    let listening = ctrlc::set_handler(|| {
-        if STOP.swap(true, Ordering::Relaxed) {
-            std::process::exit(130);
-        }
-    });
-    if let Err(error) = listening {
-        talk::say(&format!("warning: an interruption will not be tidy, but `--resume` will still work: {error}"));
-    }
 }
 
 /// A replicate that panics is a row with a status; its message is told at the end, not in the middle of the bar.
@@ -195,7 +182,7 @@ pub fn complete(out: &Path, was_there: bool, runs: &Counts, undrawn: Option<Erro
 ///
 /// # Errors
 /// In words, when it is no length of time.
-fn seconds(text: &str) -> Result<Duration, String> {
+pub fn seconds(text: &str) -> Result<Duration, String> {
     let seconds = text.parse::<f64>().ok().filter(|seconds| *seconds > 0.0);
     let limit = seconds.and_then(|seconds| Duration::try_from_secs_f64(seconds).ok());
     limit.ok_or_else(|| "expected seconds above 0, such as `30`".to_owned())

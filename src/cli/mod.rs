@@ -33,6 +33,7 @@ mod run;
 mod scenario;
 mod sensitivity;
 mod shipped;
+mod signals;
 mod specimens;
 mod stages;
 mod stress;

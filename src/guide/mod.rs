@@ -34,3 +34,6 @@ pub mod explaining {}
 ///
 #[doc = concat!("```python\n", include_str!("../../tests/python/ema_black_box.py"), "```")]
 pub mod other_tools {}
+
+#[doc = include_str!("environment.md")]
+pub mod environment {}

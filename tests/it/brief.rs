@@ -11,7 +11,13 @@ const FREE: &str = "scenarios/all_honest.toml";
 fn written(folder: &Path, args: &[&str]) -> (String, String) {
     let out = folder.to_str().expect("a path in letters");
     let mut command = Command::new(env!("CARGO_BIN_EXE_folkmoot"));
-    let done = command.arg("brief").args(args).args(["--out", out]).env("PATH", "").output().expect("the program starts");
+    let done = command
+        .arg("brief")
+        .args(args)
+        .args(["--out", out])
+        .env("FOLKMOOT_BROWSER", "none")
+        .output()
+        .expect("the program starts");
     assert!(done.status.success(), "{}", String::from_utf8_lossy(&done.stderr));
     let page = fs::read_to_string(folder.join("brief.html")).expect("it writes a page");
     (String::from_utf8(done.stdout).expect("it prints text"), page)

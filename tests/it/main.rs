@@ -6,6 +6,8 @@ mod attack;
 mod board;
 mod bounds;
 mod brief;
+#[cfg(unix)]
+mod browser;
 mod choices;
 mod cli;
 mod cli_power;
@@ -28,6 +30,7 @@ mod groups;
 mod help_examples;
 mod history;
 mod laws;
+mod markup;
 mod mechanisms;
 mod offices;
 mod oracles;
@@ -53,6 +56,9 @@ mod scenario;
 mod sensitivity;
 mod series;
 mod shipped;
+#[cfg(unix)]
+mod signals;
+mod size_limits;
 mod stages;
 mod stored;
 mod stress;

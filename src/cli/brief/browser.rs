@@ -1,69 +1,187 @@
-//! Paper and picture of the page, where a browser is installed that prints without a window.
+//! Finds a browser that can print without a window, and runs it under a time limit.
 
-use crate::cli::talk;
-use std::path::Path;
-use std::process::{Command, Stdio};
+use crate::cli::Failure;
+use crate::cli::signals::STOP;
+use crate::runs::Stopwatch;
+use std::ffi::OsString;
+use std::fmt;
+use std::io::{self, ErrorKind};
+use std::path::{Path, PathBuf};
+use std::process::{Child, Command, ExitStatus, Stdio};
+use std::sync::atomic::Ordering;
+use std::time::Duration;
 
-/// Names of browsers that do.
-const BROWSERS: [&str; 4] = ["chromium", "chromium-browser", "google-chrome", "chrome"];
+/// Names the one browser to use, or `none`.
+pub const BROWSER: &str = "FOLKMOOT_BROWSER";
 
-/// What the address of the page ends in for smaller letters, until as much fits on a sheet as has to: `style.css` knows them. In the end
-/// everything flows over as many sheets as it takes.
-const DENSE: [&str; 4] = ["", "#dense", "#denser", "#flowing"];
+/// Gives the time limit of one call of the browser, in seconds.
+const TIMEOUT: &str = "FOLKMOOT_BROWSER_TIMEOUT";
 
-/// A sheet of A4 on a screen, in pixels.
-const SHEET: [usize; 2] = [794, 1123];
+const DEFAULT_TIMEOUT: Duration = Duration::from_secs(30);
 
-/// Writes `brief.pdf` and `brief.png` beside the page, or says how to print it; letters are as large as `sheets` allow.
-pub fn print(page: &Path, sheets: usize) {
-    let printed = page.canonicalize().ok().and_then(|page| BROWSERS.iter().find_map(|browser| with(browser, &page, sheets)));
-    match printed {
-        Some(true) => talk::say(&format!("printed: {} and .png", page.with_extension("pdf").display())),
-        Some(false) => talk::say("the browser could not print it; open the page and print it from there"),
-        None => talk::say("open it in a browser, and print it from there on A4 or Letter"),
+/// Programs that are looked for on the `PATH`.
+const ON_PATH: [&str; 7] =
+    ["chromium", "chromium-browser", "google-chrome", "google-chrome-stable", "chrome", "microsoft-edge", "msedge"];
+
+/// The browsers to try, in order.
+pub struct Browsers {
+    /// Names on the `PATH`, or paths.
+    pub programs: Vec<PathBuf>,
+    /// Whether the user chose the program, so that its absence deserves a warning.
+    pub is_chosen: bool,
+    timeout: Duration,
+}
+
+/// Why a call of a browser gave no file.
+pub enum Fault {
+    /// It could not be started.
+    NotStarted(io::Error),
+    /// It ended with an error.
+    Failed(ExitStatus),
+    /// It was killed after this time.
+    TimedOut(Duration),
+    /// It ended without an error and without writing the file.
+    NoOutput,
+    /// The user stopped Folkmoot.
+    Interrupted,
+}
+
+impl Fault {
+    /// Returns whether the browser is not installed.
+    pub fn is_absence(&self) -> bool {
+        matches!(self, Fault::NotStarted(error) if error.kind() == ErrorKind::NotFound)
     }
 }
 
-/// Whether this browser printed the page; `None` where it is not installed.
-fn with(browser: &str, page: &Path, sheets: usize) -> Option<bool> {
-    let pdf = format!("--print-to-pdf={}", page.with_extension("pdf").display());
-    let png = format!("--screenshot={}", page.with_extension("png").display());
-    // As root a browser refuses to run in its sandbox; it opens nothing but our own page.
-    let common = ["--headless", "--no-sandbox", "--disable-gpu", "--no-first-run", "--hide-scrollbars"];
-    let run = |more: &[&str], dense: &str| {
-        let mut command = Command::new(browser);
-        command
-            .args(common)
-            .args(more)
-            .arg(format!("file://{}{dense}", page.display()))
-            .stdin(Stdio::null())
-            .stdout(Stdio::null())
-            .stderr(Stdio::null());
-        command.status().ok().map(|status| status.success())
-    };
-    let (mut printed, mut dense, mut found) = (false, "", None);
-    for smaller in DENSE {
-        dense = smaller;
-        printed = run(&["--no-pdf-header-footer", &pdf], dense)?;
-        found = counted(&page.with_extension("pdf"));
-        if !printed || found.is_none_or(|found| found <= sheets) {
-            break;
+impl fmt::Display for Fault {
+    fn fmt(&self, out: &mut fmt::Formatter) -> fmt::Result {
+        match self {
+            Fault::NotStarted(error) => write!(out, "could not be started: {error}"),
+            Fault::Failed(status) => write!(out, "failed ({status})"),
+            Fault::TimedOut(limit) => write!(out, "did not finish within {} s ({TIMEOUT} sets the limit)", limit.as_secs_f64()),
+            Fault::NoOutput => write!(out, "wrote no file"),
+            Fault::Interrupted => write!(out, "was interrupted"),
         }
     }
-    let flows = dense == DENSE[3];
-    if flows {
-        talk::say("the page takes two sheets: fewer rule sets, or shorter titles, may fit on one");
-    }
-    // Of what flows the picture shows everything.
-    let height = SHEET[1] * if flows { found.unwrap_or(1) } else { 1 };
-    let drawn = run(&[&format!("--window-size={},{height}", SHEET[0]), "--force-device-scale-factor=2", &png], dense)?;
-    Some(printed && drawn)
 }
 
-/// Sheets of a PDF: the largest count of its page tree.
-fn counted(pdf: &Path) -> Option<usize> {
-    let bytes = std::fs::read(pdf).ok()?;
-    let text = String::from_utf8_lossy(&bytes);
-    let count = |part: &str| part.chars().take_while(char::is_ascii_digit).collect::<String>().parse().ok();
-    text.split("/Count ").skip(1).filter_map(count).max()
+impl Browsers {
+    /// Reads the choice of browser and the time limit from the environment.
+    ///
+    /// # Errors
+    /// When the time limit is not a positive number.
+    pub fn from_environment() -> Result<Browsers, Failure> {
+        let timeout = variable(TIMEOUT).map_or(Ok(DEFAULT_TIMEOUT), |text| {
+            let text = text.to_string_lossy();
+            let wrong = |_| Failure::wrong(TIMEOUT, &format!("`{text}`"), "seconds above 0", "write a number such as `30`");
+            crate::cli::conducting::seconds(&text).map_err(wrong)
+        })?;
+        let chosen = variable(BROWSER);
+        let programs = match &chosen {
+            Some(program) if program == "none" => Vec::new(),
+            Some(program) => vec![program.into()],
+            None => ON_PATH.map(PathBuf::from).into_iter().chain(installed(std::env::consts::OS, variable)).collect(),
+        };
+        Ok(Browsers { programs, is_chosen: chosen.is_some(), timeout })
+    }
+
+    /// Runs a browser without a window and waits for it to end.
+    ///
+    /// # Errors
+    /// When it does not start, fails, exceeds the time limit or is interrupted. It is no longer running then.
+    pub fn run(&self, program: &Path, args: &[OsString]) -> Result<(), Fault> {
+        let mut command = Command::new(program);
+        command.args(common_flags(is_root())).args(args).stdin(Stdio::null()).stdout(Stdio::null()).stderr(Stdio::null());
+        // A browser is often a script that starts several processes: they share a group, so that all of them can be killed.
+        #[cfg(unix)]
+        std::os::unix::process::CommandExt::process_group(&mut command, 0);
+        let (mut child, clock) = (command.spawn().map_err(Fault::NotStarted)?, Stopwatch::start());
+        let fault = loop {
+            match child.try_wait() {
+                Ok(Some(status)) => return if status.success() { Ok(()) } else { Err(Fault::Failed(status)) },
+                Err(error) => break Fault::NotStarted(error),
+                Ok(None) if STOP.load(Ordering::Relaxed) => break Fault::Interrupted,
+                Ok(None) if clock.elapsed() > self.timeout => break Fault::TimedOut(self.timeout),
+                Ok(None) => std::thread::sleep(Duration::from_millis(10)),
+            }
+        };
+        kill(&mut child);
+        Err(fault)
+    }
+}
+
+#[expect(clippy::disallowed_methods, reason = "the choice of browser changes no result")]
+fn variable(name: &str) -> Option<OsString> {
+    std::env::var_os(name).filter(|value| !value.is_empty())
+}
+
+/// Returns the places where the installers of Chrome, Chromium and Edge put them on systems that keep them off the `PATH`.
+fn installed(system: &str, variable: impl Fn(&str) -> Option<OsString>) -> Vec<PathBuf> {
+    let (folders, programs): (Vec<PathBuf>, _) = match system {
+        "macos" => (
+            ["/Applications".into()]
+                .into_iter()
+                .chain(variable("HOME").map(|home| Path::new(&home).join("Applications")))
+                .collect(),
+            ["Google Chrome", "Chromium", "Microsoft Edge"].map(|name| format!("{name}.app/Contents/MacOS/{name}")),
+        ),
+        "windows" => (
+            ["ProgramFiles", "ProgramFiles(x86)", "LOCALAPPDATA"].into_iter().filter_map(variable).map(PathBuf::from).collect(),
+            [
+                r"Google\Chrome\Application\chrome.exe",
+                r"Chromium\Application\chrome.exe",
+                r"Microsoft\Edge\Application\msedge.exe",
+            ]
+            .map(str::to_owned),
+        ),
+        _ => return Vec::new(),
+    };
+    programs.iter().flat_map(|program| folders.iter().map(move |folder| folder.join(program))).collect()
+}
+
+/// Returns the flags of every call. Chromium refuses to run as root with its sandbox; everybody else keeps it.
+fn common_flags(is_root: bool) -> impl Iterator<Item = &'static str> {
+    ["--headless", "--disable-gpu", "--no-first-run", "--hide-scrollbars"].into_iter().chain(is_root.then_some("--no-sandbox"))
+}
+
+#[cfg(unix)]
+fn is_root() -> bool {
+    rustix::process::geteuid().is_root()
+}
+
+#[cfg(not(unix))]
+fn is_root() -> bool {
+    false
+}
+
+/// Kills a browser and, on Unix, the processes that it started. An error means that it has ended already.
+fn kill(child: &mut Child) {
+    #[cfg(unix)]
+    let _ = rustix::process::kill_process_group(rustix::process::Pid::from_child(child), rustix::process::Signal::KILL);
+    let _ = child.kill();
+    let _ = child.wait();
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_root_gives_up_the_sandbox() {
+        assert_eq!([true, false].map(|is_root| common_flags(is_root).any(|flag| flag == "--no-sandbox")), [true, false]);
+    }
+
+    #[test]
+    fn chrome_and_edge_are_found_where_macos_and_windows_install_them() {
+        for (system, path) in [
+            ("macos", "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome"),
+            ("macos", "HOME/Applications/Microsoft Edge.app/Contents/MacOS/Microsoft Edge"),
+            ("windows", "ProgramFiles/Google/Chrome/Application/chrome.exe"),
+            ("windows", "LOCALAPPDATA/Google/Chrome/Application/chrome.exe"),
+            ("windows", "ProgramFiles(x86)/Microsoft/Edge/Application/msedge.exe"),
+        ] {
+            let found = installed(system, |name| Some(name.into()));
+            assert!(found.iter().any(|found| found.to_string_lossy().replace('\\', "/") == path), "{path}");
+        }
+    }
 }

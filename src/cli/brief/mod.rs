@@ -6,6 +6,7 @@ mod hangs;
 mod lines;
 mod numbers;
 mod power;
+mod print;
 mod researchers;
 mod sets;
 mod words;
@@ -16,10 +17,10 @@ use super::line::Line;
 use super::progress::over_versions;
 use super::scenario::{self, Edit};
 use super::variant::{self, Files, Variant};
-use super::{Failure, Output, talk};
+use super::{Failure, Output, results, talk};
 use crate::experiment::brief::{Brief, BriefRequest, brief};
 use crate::export::brief::{MOST_SETS, html};
-use crate::folder::csv_table;
+use crate::folder::{csv_table, refuse_results, withdraw};
 use std::num::NonZeroUsize;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -40,7 +41,9 @@ ones are stopped (5 of 100), few bad ideas are paid (5 of 100), decisions are fa
 is halved and doubled for all rule sets under the same dice; those that turn the choice are drawn.
 
 `title = \"Partners can object\"`, `currency = \"€\"` and a table `[names]` in a scenario say how the page calls things.
-The folder gets brief.html, which needs nothing else; where a Chromium is installed, brief.pdf and brief.png too.";
+The folder gets brief.html, which needs nothing else; where Chrome, Chromium or Edge is installed, brief.pdf and
+brief.png too. FOLKMOOT_BROWSER names the browser to use, or `none`; FOLKMOOT_BROWSER_TIMEOUT gives the seconds that
+one call of it may take [default: 30].";
 
 /// Write one page on which funders decide between rule sets
 #[derive(clap::Args)]
@@ -113,6 +116,8 @@ impl Report<'_> {
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let variants = variant::all(&args.files, &args.sets, args.seed)?;
     let names = names(&variants)?;
+    let browsers = browser::Browsers::from_environment()?;
+    refuse_results(&args.out)?;
     let trials = args.trials.unwrap_or(if args.quick { 200 } else { 1000 });
     let brief = lived(&variants, trials, if args.quick { 0 } else { SCREENED }, args.threads)?;
     let report = Report {
@@ -125,14 +130,14 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
         again: line(args, trials, variants[0].scenario.seed),
     };
     let page = words::page(&report);
-    let mut output = Output::in_words(words::briefly(&page)).file("brief.html", html(&page).into_bytes());
-    if report.researchers {
-        output = output.file("trials.csv", researchers::data(&report));
-    }
+    // An empty file removes the table of an earlier page.
+    let data = if report.researchers { researchers::data(&report) } else { Vec::new() };
+    let output = Output::in_words(words::briefly(&page)).file("brief.html", html(&page).into_bytes()).file("trials.csv", data);
     let file = args.out.join("brief.html");
+    results::say_aside(&withdraw(&args.out, &print::PRINTS)?);
     output.deliver(&args.out, &file)?;
     // Tables for researchers take as many sheets as they need.
-    browser::print(&file, if report.researchers { usize::MAX } else { 1 + usize::from(page.power.is_some()) });
+    print::print(&browsers, &file, if report.researchers { usize::MAX } else { 1 + usize::from(page.power.is_some()) })?;
     if report.quick {
         talk::say("without --quick the page says which assumptions would turn the choice");
     }

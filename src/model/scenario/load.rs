@@ -39,8 +39,7 @@ pub fn parse(
     let mut document = edited(shown, text, sets)?;
     let retired = retired::remove(&mut document);
     let (mut file, mut problems) = read::read(&document)?;
-    problems.extend(retired);
-    report::extend(&mut problems, Severity::Warning, plain::doubtful(&document));
+    report::extend(&mut problems, Severity::Warning, retired.into_iter().chain(plain::doubtful(&document)));
     tables(folder, &document, &mut file, &mut problems);
     // With a rule that an edit took out there is nothing to compare; one that never was there is a slip.
     let before = LazyCell::new(|| Document::parse(shown, text).ok().filter(|_| !sets.is_empty()));

@@ -2,7 +2,8 @@
 //! scenarios still load.
 
 use super::document::Document;
-use super::problem::Problem;
+use super::problem::{Problem, Severity};
+use super::report;
 use toml::de::DeValue;
 
 /// Each retired key: its section, its name in any table of that section, and what applies instead.
@@ -23,5 +24,7 @@ pub fn remove(document: &mut Document) -> Vec<Problem> {
         let problem = document.problem(Some(span), format!("the key `{name}` is retired and has no effect"));
         problem.hint(format!("delete it; {instead}")).warning()
     };
-    found.into_iter().map(warning).collect()
+    let mut warnings = Vec::new();
+    report::extend(&mut warnings, Severity::Warning, found.into_iter().map(warning));
+    warnings
 }

@@ -30,19 +30,24 @@ pub fn is_link(path: &Path) -> bool {
 /// # Errors
 /// When a link, a folder or anything else but a file lies there, and when the disk refuses.
 pub fn open(path: &Path) -> Result<File, Error> {
-    let mut options = OpenOptions::new();
-    options.read(true).write(true);
-    match fs::symlink_metadata(path) {
-        Ok(found) if !found.is_file() => {
-            let found = if found.is_symlink() { "a link, which is not followed" } else { "something else" };
-            let (expected, hint) = ("a file of ours, or nothing", "take it away; `--out DIR` writes elsewhere");
-            return Err(refusal(path, found, expected, hint));
-        }
-        Err(error) if error.kind() == ErrorKind::NotFound => options.create_new(true),
-        _ => &mut options,
+    let create = || OpenOptions::new().read(true).write(true).create_new(true).open(path).map_err(Error::io("open", path));
+    open_existing(path)?.map_or_else(create, Ok)
+}
+
+/// Opens a file that is written in place; `None` if there is none.
+///
+/// # Errors
+/// As [`open`].
+pub fn open_existing(path: &Path) -> Result<Option<File>, Error> {
+    if let Some(found) = fs::symlink_metadata(path).ok().filter(|found| !found.is_file()) {
+        let found = if found.is_symlink() { "a link, which is not followed" } else { "something else" };
+        let (expected, hint) = ("a file of ours, or nothing", "take it away; `--out DIR` writes elsewhere");
+        return Err(refusal(path, found, expected, hint));
     }
-    .open(path)
-    .map_err(Error::io("open", path))
+    match OpenOptions::new().read(true).write(true).open(path) {
+        Err(error) if error.kind() == ErrorKind::NotFound => Ok(None),
+        opened => opened.map(Some).map_err(Error::io("open", path)),
+    }
 }
 
 /// What puts bytes into a file that is to lie at `path`.

@@ -1,7 +1,8 @@
 //! Steps of a study under way, kept in a file so that an interruption loses none: a line that says what is studied, then one sealed
 //! line of JSON for each step. A reader of JSON may round numbers: floats that must come back as they were are kept as their bits.
 
-use super::{atomic, claim};
+use super::atomic;
+use super::lock::Lock;
 use crate::error::{Error, refusal};
 use crate::runs::seal;
 use serde::Serialize;
@@ -25,6 +26,7 @@ pub struct Subject {
 pub struct Checkpoint<T> {
     path: PathBuf,
     file: File,
+    _lock: Lock,
     steps: PhantomData<T>,
 }
 
@@ -37,9 +39,10 @@ impl<T: Serialize + DeserializeOwned> Checkpoint<T> {
     pub fn open(folder: &Path, subject: &Subject, resume: bool, fits: impl Fn(u64, &T) -> bool) -> Result<(Self, Vec<T>), Error> {
         std::fs::create_dir_all(folder).map_err(Error::io("make the folder", folder))?;
         let path = folder.join(subject.file);
+        // Not the lock of the folder, which is taken to deliver the results while the checkpoint is still open.
+        let _lock = Lock::take(folder, &format!(".{}.lock.tmp", subject.file.trim_start_matches('.')), 0)?;
         let file = atomic::open(&path)?;
-        file.try_lock().map_err(|error| claim::no_lock(error, folder, &path))?;
-        let mut kept = Checkpoint { path, file, steps: PhantomData };
+        let mut kept = Checkpoint { path, file, _lock, steps: PhantomData };
         let (steps, whole) = if resume { kept.read(subject, fits)? } else { (Vec::new(), 0) };
         let cut = kept.file.set_len(whole).and_then(|()| kept.file.seek(SeekFrom::Start(whole)));
         cut.map_err(Error::io("shorten", &kept.path))?;

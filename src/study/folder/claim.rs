@@ -12,15 +12,15 @@
 //! The folder itself may be a link to another, which is then somebody's wish; no link inside is followed.
 
 use super::earlier::EARLIER;
+use super::lock::Lock;
 use super::manifest::{MANIFEST, Manifest, State};
 use super::ours::{self, DERIVED, Hashes, OTHERS};
 use super::{CHECKPOINT, STAGES, SUMMARY, WITHOUT, atomic, rows};
 use crate::error::{Error, refusal};
 use crate::runs::{Identity, identity};
-use std::fs::{self, File, TryLockError};
+use std::fs::{self, File};
 use std::path::{Path, PathBuf};
 use std::sync::{Mutex, PoisonError};
-use std::time::Duration;
 
 /// What to do about results that are there already.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -46,7 +46,7 @@ pub enum Claim {
 /// A folder that this process alone may write into, until it is dropped.
 pub struct Folder {
     path: PathBuf,
-    lock: File,
+    _lock: Lock,
     /// Results to be replaced.
     before: Option<Manifest>,
     /// Hashes that are known already, by file.
@@ -59,9 +59,8 @@ const LOCK: &str = ".lock";
 /// Where the parts of a cluster job have folders of their own.
 pub const SHARDS: &str = "shards";
 
-/// How often somebody who writes a few files asks for a folder in which another process may do the same, and how long apart.
+/// How often somebody who writes a few files asks for a folder in which another process may do the same.
 pub(super) const PATIENCE: u32 = 100;
-const PAUSE: Duration = Duration::from_millis(50);
 
 impl Folder {
     /// Claims the folder at `path` for `replicates` replicates of a scenario; makes it if it is not there.
@@ -108,7 +107,7 @@ impl Folder {
 
     /// The folder as soon as nobody else holds it, asked for so many times more.
     pub(super) fn held(path: &Path, patience: u32) -> Result<Folder, Error> {
-        Ok(Folder { lock: lock(path, patience)?, path: path.to_owned(), before: None, hashes: Mutex::default() })
+        Ok(Folder { _lock: Lock::take(path, LOCK, patience)?, path: path.to_owned(), before: None, hashes: Mutex::default() })
     }
 
     /// Begins new results: writes down what they are made of and that they are ours, and then removes what there was. Files of
@@ -231,61 +230,6 @@ impl Folder {
         let hint = "`--force` replaces the results, `--out DIR` writes elsewhere";
         Err(refusal(&self.path, "files that were changed since", "results as they were written", hint))
     }
-}
-
-impl Drop for Folder {
-    fn drop(&mut self) {
-        // Removed while still locked: see `lock`. A lock file that stays behind does no harm.
-        let _ = fs::remove_file(self.path.join(LOCK));
-        let _ = self.lock.unlock();
-    }
-}
-
-/// Locks the folder, or refuses when it was asked for so many times more.
-fn lock(folder: &Path, mut patience: u32) -> Result<File, Error> {
-    let path = folder.join(LOCK);
-    loop {
-        let file = atomic::open(&path).map_err(|error| match error {
-            Error::Io { source, .. } => Error::io("lock", folder)(source),
-            error => error,
-        })?;
-        match file.try_lock() {
-            Ok(()) => {}
-            Err(TryLockError::WouldBlock) if patience > 0 => {
-                patience -= 1;
-                std::thread::sleep(PAUSE);
-                continue;
-            }
-            Err(error) => return Err(no_lock(error, folder, folder)),
-        }
-        // The holder before may have removed the file between our opening and our locking it: then it is nobody's.
-        if is_still_at(&file, &path) {
-            return Ok(file);
-        }
-    }
-}
-
-/// Why `path`, which is the folder or lies in it, could not be locked.
-pub(super) fn no_lock(error: TryLockError, folder: &Path, path: &Path) -> Error {
-    let hint = "wait for it to end, or `--out DIR` writes elsewhere";
-    match error {
-        TryLockError::WouldBlock => {
-            refusal(folder, "another process that writes into it", "a folder for this process alone", hint)
-        }
-        TryLockError::Error(source) => Error::io("lock", path)(source),
-    }
-}
-
-#[cfg(unix)]
-fn is_still_at(file: &File, path: &Path) -> bool {
-    use std::os::unix::fs::MetadataExt;
-    let inode = |meta: fs::Metadata| (meta.dev(), meta.ino());
-    file.metadata().map(inode).ok() == fs::symlink_metadata(path).map(inode).ok()
-}
-
-#[cfg(not(unix))]
-fn is_still_at(_file: &File, path: &Path) -> bool {
-    path.exists()
 }
 
 /// Refuses what is no folder, and a folder with files but without a manifest of ours.

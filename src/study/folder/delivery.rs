@@ -9,6 +9,7 @@ use super::manifest::{MANIFEST, Manifest};
 use super::ours::{self, Hashes};
 use crate::error::{Error, refusal};
 use crate::runs::identity;
+use folkmoot_model::input::Limit;
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -82,9 +83,27 @@ pub fn leave(path: &Path, files: &[(impl AsRef<str>, Vec<u8>)], force: bool) -> 
     gone.iter().try_for_each(|place| atomic::remove(place)).map(|()| left)
 }
 
+/// Takes outdated files out of a folder without a manifest. One that Folkmoot wrote is removed; any other is renamed, and its new
+/// name is returned.
+///
+/// # Errors
+/// When another process holds the folder for long, and when a file cannot be removed or renamed.
+pub fn withdraw(path: &Path, names: &[&str]) -> Result<Vec<PathBuf>, Error> {
+    let (known, mut aside) = (written(path), Vec::new());
+    for name in names.iter().filter(|name| fs::symlink_metadata(path.join(name)).is_ok()) {
+        let (_folder, place) = (Folder::held(path, PATIENCE)?, path.join(name));
+        if ours::is_as_written(&place, known.get(*name)) {
+            atomic::remove(&place)?;
+        } else {
+            aside.push(atomic::set_aside(&place)?);
+        }
+    }
+    Ok(aside)
+}
+
 /// The hashes of what we wrote into a folder without a manifest; where nobody says, nothing there is ours.
 fn written(folder: &Path) -> Hashes {
-    let text = fs::read_to_string(folder.join(WRITTEN)).unwrap_or_default();
+    let text = Limit::SMALL.read_text(&folder.join(WRITTEN)).unwrap_or_default();
     let lines = text.lines().filter_map(|line| line.split_once("  "));
     lines.map(|(hash, name)| (name.to_owned(), hash.to_owned())).collect()
 }

@@ -21,8 +21,10 @@ pub(crate) mod columns;
 mod delivery;
 mod earlier;
 mod format;
+mod holder;
 mod journal;
 pub(crate) mod layout;
+mod lock;
 mod manifest;
 mod names;
 mod number;
@@ -46,6 +48,8 @@ pub use claim::{Claim, Folder, Mode, SHARDS, refuse_more};
 pub use columns::{
     COLUMNS, OF_BOXES, OF_PEELING, column_names, columns, columns_of_sweep, direction, direction_of, range, unit, unit_of, when,
 };
+#[doc(hidden)]
+pub use delivery::withdraw;
 pub use delivery::{Delivery, WRITTEN, leave, refuse_results};
 pub use earlier::{Earlier, Lookup};
 pub use format::{Axes, Format, Holds, add_parquet, axes_for, forms, refuse as refuse_format, write_parquet};

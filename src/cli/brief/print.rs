@@ -1,0 +1,147 @@
+//! Prints the page as PDF and PNG with the first browser that can.
+//!
+//! The browser writes to temporary files, which get their names only when it has ended without an error. So `brief.pdf` and
+//! `brief.png` are always complete, and always show the page beside them.
+
+use super::browser::{BROWSER, Browsers, Fault};
+use crate::cli::{Failure, results, talk};
+use crate::error::Error;
+use crate::folder::leave;
+use std::ffi::OsString;
+use std::fs;
+use std::path::{Path, PathBuf};
+
+/// The files that are printed.
+pub const PRINTS: [&str; 2] = ["brief.pdf", "brief.png"];
+
+/// URL fragments for ever smaller type, see `style.css`. With the last one the page flows over as many sheets as it needs.
+const DENSITIES: [&str; 4] = ["", "#dense", "#denser", "#flowing"];
+
+/// A sheet of A4 on a screen, in pixels.
+const SHEET: [usize; 2] = [794, 1123];
+
+/// One browser and the page that it is to print.
+struct Job<'a> {
+    browsers: &'a Browsers,
+    program: &'a Path,
+    /// Absolute path of the page.
+    page: &'a Path,
+}
+
+/// A printed PDF, and the fragment with which the page fitted.
+struct Pdf {
+    bytes: Vec<u8>,
+    density: &'static str,
+}
+
+/// Writes [`PRINTS`] beside the page, in the largest type that fits on `sheets`, or says how to print it by hand.
+///
+/// # Errors
+/// When the files cannot be written, or the user interrupts. A browser that fails is only a warning.
+pub fn print(browsers: &Browsers, page: &Path, sheets: usize) -> Result<(), Failure> {
+    // A browser resolves `..` without regard to links, and does not take the `\\?\` paths of `canonicalize` on Windows.
+    let absolute = if cfg!(windows) { std::path::absolute(page) } else { page.canonicalize() };
+    let absolute = absolute.map_err(Error::io("find", page))?;
+    let mut best: Option<(Pdf, Option<Vec<u8>>)> = None;
+    for program in &browsers.programs {
+        let job = Job { browsers, program, page: &absolute };
+        let (what, fault) = match job.pdf(sheets).map(|pdf| (job.png(&pdf), pdf)) {
+            Ok((Ok(png), pdf)) => {
+                best = Some((pdf, Some(png)));
+                break;
+            }
+            Ok((Err(fault), pdf)) => {
+                best = Some((pdf, None));
+                ("PNG", fault)
+            }
+            Err(fault) => ("PDF", fault),
+        };
+        if matches!(fault, Fault::Interrupted) {
+            return Err(Failure::interrupted("interrupted; the page is written, but not printed"));
+        } else if browsers.is_chosen || !fault.is_absence() {
+            talk::say(&format!("warning: no {what} from `{}`, which {fault}", program.display()));
+        }
+    }
+    let Some((pdf, png)) = best else {
+        talk::say(&format!("open it in a browser, and print it from there on A4 or Letter; or set {BROWSER} to Chrome or Edge"));
+        return Ok(());
+    };
+    if pdf.density == DENSITIES[3] {
+        talk::say("the page takes two sheets: fewer rule sets, or shorter titles, may fit on one");
+    }
+    let also = if png.is_some() { " and .png" } else { "" };
+    let files = [(PRINTS[0], pdf.bytes), (PRINTS[1], png.unwrap_or_default())];
+    results::say_aside(&leave(page.parent().expect("the page lies in a folder"), &files, true)?.aside);
+    talk::say(&format!("printed: {}{also}", page.with_file_name(PRINTS[0]).display()));
+    Ok(())
+}
+
+impl Job<'_> {
+    fn pdf(&self, sheets: usize) -> Result<Pdf, Fault> {
+        let mut pdf = Pdf { bytes: Vec::new(), density: "" };
+        for density in DENSITIES {
+            pdf = Pdf { bytes: self.call(&["--no-pdf-header-footer"], ("--print-to-pdf=", "pdf"), density)?, density };
+            if count_sheets(&pdf.bytes).is_none_or(|found| found <= sheets) {
+                break;
+            }
+        }
+        Ok(pdf)
+    }
+
+    fn png(&self, pdf: &Pdf) -> Result<Vec<u8>, Fault> {
+        // The picture shows all sheets of a page that flows.
+        let sheets = count_sheets(&pdf.bytes).filter(|_| pdf.density == DENSITIES[3]).unwrap_or(1);
+        let size = format!("--window-size={},{}", SHEET[0], SHEET[1].saturating_mul(sheets));
+        self.call(&[&size, "--force-device-scale-factor=2"], ("--screenshot=", "png"), pdf.density)
+    }
+
+    /// Calls the browser once and returns the file that it wrote. `output` is the flag that names the file, and its extension.
+    fn call(&self, flags: &[&str], output: (&str, &str), density: &str) -> Result<Vec<u8>, Fault> {
+        // Beside the page, because a browser in a snap or a container has a temporary folder of its own.
+        let file: PathBuf = self.page.with_file_name(format!(".brief-{}.{}", std::process::id(), output.1));
+        let mut target = OsString::from(output.0);
+        target.push(&file);
+        let url = file_url(self.page.as_os_str().as_encoded_bytes(), cfg!(windows)) + density;
+        let args: Vec<OsString> = flags.iter().map(OsString::from).chain([target, url.into()]).collect();
+        let _ = fs::remove_file(&file);
+        let written = self.browsers.run(self.program, &args).map(|()| fs::read(&file).unwrap_or_default());
+        let _ = fs::remove_file(&file);
+        written.and_then(|bytes| if bytes.is_empty() { Err(Fault::NoOutput) } else { Ok(bytes) })
+    }
+}
+
+/// Returns the `file:` URL of an absolute path (RFC 8089).
+fn file_url(path: &[u8], is_windows: bool) -> String {
+    let encode = |byte: &u8| match byte {
+        b'\\' if is_windows => "/".to_owned(),
+        b'/' | b':' | b'-' | b'.' | b'_' | b'~' | b'0'..=b'9' | b'A'..=b'Z' | b'a'..=b'z' => char::from(*byte).to_string(),
+        _ => format!("%{byte:02X}"),
+    };
+    let path: String = path.iter().map(encode).collect();
+    match path.strip_prefix("//").filter(|_| is_windows) {
+        Some(share) => format!("file://{share}"),
+        None => format!("file:///{}", path.trim_start_matches('/')),
+    }
+}
+
+/// Returns the number of sheets of a PDF: the largest count in its page tree.
+fn count_sheets(pdf: &[u8]) -> Option<usize> {
+    let count = |part: &str| part.chars().take_while(char::is_ascii_digit).collect::<String>().parse().ok();
+    String::from_utf8_lossy(pdf).split("/Count ").skip(1).filter_map(count).max()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_path_becomes_a_url_that_means_the_same_file() {
+        for (path, is_windows, url) in [
+            ("/round #2/50%?/é\\.html", false, "file:///round%20%232/50%25%3F/%C3%A9%5C.html"),
+            (r"C:\My files\brief.html", true, "file:///C:/My%20files/brief.html"),
+            (r"\\server\share\brief.html", true, "file://server/share/brief.html"),
+        ] {
+            assert_eq!(file_url(path.as_bytes(), is_windows), url);
+        }
+    }
+}
