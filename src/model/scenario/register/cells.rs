@@ -82,7 +82,8 @@ pub fn rows(text: &str, separator: char, max_rows: usize) -> Result<Vec<Vec<Cell
         }
         if !row.iter().all(Cell::is_blank) {
             n_cells += row.len();
-            rows.push(row.drain(..).collect());
+            let next = Vec::with_capacity(row.len());
+            rows.push(std::mem::replace(&mut row, next));
         }
         row.clear();
         if rows.len() > max_rows {
