@@ -53,7 +53,7 @@ fn assert_killed(place: &Place) {
     let has_ended = || {
         let state = match fs::read_to_string(format!("/proc/{}/stat", pid.trim())) {
             _ if !cfg!(target_os = "linux") => {
-                Command::new("ps").args(["-o", "stat=", "-p", pid.trim()]).output().unwrap().stdout
+                Command::new("ps").args(["-o", "stat=", "-p", pid.trim()]).output().expect("there is `ps`").stdout
             }
             stat => stat.unwrap_or_default().into_bytes(),
         };

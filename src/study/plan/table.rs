@@ -45,7 +45,7 @@ pub fn read(path: &Path, span: &Range<usize>) -> Result<Table, Problems> {
 }
 
 /// Rejects a table with too many rows, columns or cells, before any cell is parsed.
-fn check_size(text: &str, shown: &str) -> Result<(), Problem> {
+fn check_size(text: &str, shown: &str) -> Result<(), Problems> {
     let mut reader = csv::ReaderBuilder::new().has_headers(false).flexible(true).from_reader(text.as_bytes());
     let (mut row, mut n_rows) = (csv::ByteRecord::new(), 0);
     while reader.read_byte_record(&mut row).unwrap_or(false) {
@@ -58,7 +58,7 @@ fn check_size(text: &str, shown: &str) -> Result<(), Problem> {
         ];
         if let Some((_, max, what)) = sizes.into_iter().find(|(found, max, _)| found > max) {
             let problem = Problem::of_file(shown, format!("expected a table of at most {max} {what}, found more"));
-            return Err(problem.hint("split it into several experiments"));
+            return Err(problem.hint("split it into several experiments").into());
         }
         n_rows += 1;
     }
