@@ -5,6 +5,7 @@ use crate::error::{Error, refusal};
 use crate::export::sweep;
 use crate::folder::{Layout, Manifest, POINTS};
 use crate::plan::{EXPERIMENT, Instead, Plan, SCENARIO};
+use folkmoot_model::input::Limit;
 use folkmoot_model::scenario::{Problems, Scenario};
 use std::fs::File;
 use std::io::{BufRead, BufReader};
@@ -118,6 +119,6 @@ pub fn each_line(path: &Path, take: &mut dyn FnMut(u64, &str) -> bool) -> Result
 /// When it is not there or cannot be read.
 pub fn points_of(folder: &Path) -> Result<Vec<String>, Error> {
     let path = folder.join(POINTS);
-    let text = std::fs::read_to_string(&path).map_err(Error::io("read", &path))?;
+    let text = Limit::STORED.read_text(&path).map_err(Error::io("read", &path))?;
     Ok(text.lines().skip(1).filter_map(|line| line.split(',').next()).map(str::to_owned).collect())
 }

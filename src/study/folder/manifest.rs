@@ -6,6 +6,7 @@ use super::version::{self, FORMAT_VERSION};
 use super::{Folder, atomic};
 use crate::error::{Error, refusal};
 use crate::runs::{Identity, MODEL_VERSION, Status, clock, identity};
+use folkmoot_model::input::Limit;
 use folkmoot_model::scenario::Scenario;
 use serde::{Deserialize, Serialize, Serializer};
 use std::io::ErrorKind;
@@ -236,7 +237,7 @@ impl Manifest {
     /// When it cannot be read: what is cut off or was changed by hand says nothing of the folder.
     pub fn read(folder: &Path) -> Result<Option<Manifest>, Error> {
         let path = folder.join(MANIFEST);
-        let text = match std::fs::read(&path) {
+        let text = match Limit::SMALL.read(&path) {
             Err(error) if matches!(error.kind(), ErrorKind::NotFound | ErrorKind::NotADirectory) => return Ok(None),
             read => read.map_err(Error::io("read", &path))?,
         };

@@ -14,6 +14,7 @@ use crate::folder::{
 };
 use crate::plan::{Plan, Schedule, Shard};
 use crate::runs::{Identity, Pool, Stopwatch, in_order};
+use folkmoot_model::input::Limit;
 use std::borrow::Cow;
 use std::sync::atomic::AtomicBool;
 use std::time::Duration;
@@ -174,7 +175,7 @@ fn record<'p>(
     copies(plan).into_iter().try_for_each(|(name, text)| folder.write(name, text))?;
     let dictionary = match request.parts.filter(|parts| !parts.manifest().is_current_model()) {
         // Another model may define a metric differently.
-        Some(parts) => std::fs::read(parts.folder(0).join(COLUMNS)).map_err(Error::io("read", parts.folder(0)))?,
+        Some(parts) => Limit::STORED.read(&parts.folder(0).join(COLUMNS)).map_err(Error::io("read", parts.folder(0)))?,
         None => columns_of_sweep(plan, request.how.raw || request.shard.is_some()),
     };
     folder.write(COLUMNS, &dictionary)?;

@@ -6,6 +6,7 @@ use crate::experiment::stored;
 use crate::export::sweep;
 use crate::folder::{Earlier, Folder, Manifest, POINTS, Rows, State};
 use crate::plan::{EXPERIMENT, Instead, Plan, Replicates, Schedule, Shard};
+use folkmoot_model::input::Limit;
 use std::collections::BTreeSet;
 
 /// What to do instead.
@@ -43,7 +44,7 @@ pub fn extend(folder: &Folder, plan: &Plan, before: &Manifest) -> Result<(), Err
 
 /// How often the folder's own experiment runs each point; `None` if it does not say.
 fn rule(folder: &Folder) -> Option<Replicates> {
-    let text = std::fs::read_to_string(folder.path().join(EXPERIMENT)).ok()?;
+    let text = Limit::STORED.read_text(&folder.path().join(EXPERIMENT)).ok()?;
     text.parse::<toml::Table>().ok()?.remove("replicates")?.try_into().ok()
 }
 
