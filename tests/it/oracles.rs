@@ -458,6 +458,7 @@ timelock = { delay = "7 days" }
 }
 
 #[test]
+#[ignore = "slow: `.ci/run full` runs it"]
 fn meetings_delay_as_a_slotted_queue_does() {
     // Vectors q-meet-30-0.2-20 and q-slot-02. The clock ticks hourly so that the period is 720 ticks; half a tick of slack.
     let meetings = |slots: u32| {

@@ -115,6 +115,7 @@ fn search() -> Found {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run full` runs it"]
 fn every_parameter_of_the_schema_moves_something_somewhere() {
     let all: BTreeSet<String> = places().into_iter().collect();
     let listed: BTreeSet<String> = STILL.iter().map(|(place, ..)| (*place).to_owned()).collect();

@@ -1,4 +1,4 @@
-//! What the README shows is what the program does. `UPDATE_EXPECT=1 cargo test --locked --test it readme` writes the
+//! What the README shows is what the program does. `UPDATE_EXPECT=1 cargo test --locked --test it readme -- --include-ignored` writes the
 //! generated sections anew; nobody edits them by hand.
 
 use expect_test::expect_file;
@@ -31,6 +31,7 @@ fn the_guide_tells_every_rule_in_its_own_words() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run full` runs it"]
 fn the_guide_shows_what_the_program_says() {
     says("src/guide/stressing.md", &[("moves", moves())]);
     says("src/guide/comparing.md", &[("compare", shown(COMPARE)), ("power", power())]);

@@ -194,9 +194,9 @@ fn copies_that_mean_something_else_are_refused() {
     refused(
         &place.folkmoot(&["verify", "output/what"]),
         &expect![[r#"
-            error: expected what was run, found copies of scenario and experiment that mean something else
+            error: expected the inputs that were run, found a scenario or experiment that does not match the hash in manifest.json
               --> output/what
-            hint: they were changed since; take the folder from where it was made
+            hint: restore scenario.toml and experiment.toml from the original folder
         "#]],
     );
 }

@@ -397,6 +397,7 @@ fn a_bound_that_is_another_axis_holds_in_every_row() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run full` runs it"]
 fn a_scenario_is_told_what_it_hangs_on_that_nobody_set() {
     let place = Place::new();
     let args = ["small.toml", "--replicates", "6", "--metric", "harm_passed_share,delay_p90_days"];

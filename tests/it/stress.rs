@@ -78,7 +78,7 @@ fn theft_by_inattention_vanishes_where_attention_is_free_and_detection_certain()
 
 #[test]
 fn the_change_that_closes_the_hole_comes_first_on_any_number_of_threads() {
-    let place = place();
+    let place = place().with_plots("all");
     let unwatched = "--set people.board.attention=100 --set decisions.operational.route.board.when.cost_above=500";
     let [one, two] =
         [1, 2].map(|threads| object(&place, &format!("{unwatched} --moves below_limit --threads {threads} --out s{threads}")));

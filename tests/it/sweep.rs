@@ -671,6 +671,7 @@ fn an_experiment_to_start_from_can_be_swept() {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run full` runs it"]
 fn comments_of_the_experiment_to_start_from_can_be_taken_over() {
     let place = Place::new();
     place.folkmoot(&["new", "--experiment"]);
@@ -690,7 +691,7 @@ fn comments_of_the_experiment_to_start_from_can_be_taken_over() {
 #[cfg(feature = "plots")]
 #[test]
 fn levers_make_a_picture_however_many_they_are() {
-    let place = four();
+    let place = four().with_plots("all");
     let drawn =
         |name: &str| place.results(name).keys().filter(|file| file.starts_with("plots/")).cloned().collect::<Vec<String>>();
     swept(&place, "two", &["--replicates", "2"]);

@@ -10,10 +10,11 @@ use folkmoot_study::stress::{Episode, Goal, Terms, holes, under_attack};
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
-/// Runs of the search, as in the full gate.
+/// Runs of the search, as in `.ci/soak blind`.
 const RUNS: u64 = 800;
 
 #[test]
+#[ignore = "slow: `.ci/run full` runs it"]
 fn blind_search_with_ten_times_the_runs_does_no_better() {
     let runs: Option<u64> = asked("FOLKMOOT_BLIND").map(|runs| runs.parse().expect("`FOLKMOOT_BLIND` is a number of runs"));
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../scenarios");

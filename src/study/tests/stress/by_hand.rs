@@ -6,7 +6,7 @@ use folkmoot_study::stress::{Terms, holes};
 use std::collections::BTreeMap;
 
 #[test]
-#[ignore = "it takes minutes: `.ci/run full` runs it"]
+#[ignore = "it takes minutes: `.ci/soak by-hand` runs it"]
 fn plans_by_hand_do_no_better() {
     let mut plans: BTreeMap<String, Plan> = toml::from_str(include_str!("by_hand.toml")).unwrap();
     plans.retain(|name, Plan { insiders, kind, plan, .. }| {

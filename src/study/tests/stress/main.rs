@@ -2,7 +2,7 @@
 //! blind search on the shipped scenarios. `--nocapture` shows every figure.
 //!
 //! `FOLKMOOT_PLANTED=60` plants so many holes, `FOLKMOOT_PLANTED=30..60` those. `FOLKMOOT_BLIND=800` gives the search so many runs on
-//! every shipped scenario, and blind search ten times as many. `--ignored` lets the usual search meet plans that were found by hand.
+//! every shipped scenario, and blind search ten times as many. All are slow and need `--ignored`; `.ci/soak` has the commands.
 
 mod blind;
 mod by_hand;

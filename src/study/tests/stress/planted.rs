@@ -12,6 +12,7 @@ const FIXED: u64 = 30;
 const RUNS: u64 = 8_000;
 
 #[test]
+#[ignore = "slow: `.ci/run full` runs it"]
 fn planted_holes_are_found_and_not_overstated() {
     let (mut missed, mut boasts) = (Vec::new(), Vec::new());
     for seed in seeds() {
