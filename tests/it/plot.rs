@@ -119,7 +119,7 @@ fn a_sampled_design_is_drawn_axis_by_axis() {
 #[cfg(feature = "plots")]
 #[test]
 fn a_sweep_and_its_tables_give_the_same_map() {
-    let place = Place::new();
+    let place = Place::new().with_plots("all");
     let levers = "[levers]\n\"decisions.operational.route.review.optimistic.window\" = [\"24 hours\", \"7 days\"]\n\
         \"decisions.operational.route.review.optimistic.objections.seats\" = [1, 3]\n";
     let head =
