@@ -42,18 +42,23 @@ pub struct Args {
 /// When a part is missing, unfinished or another sweep's, or the machine is at fault.
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let parts = Parts::gather(&args.folders)?;
-    let mut plan = Plan::load(&parts.experiment(), Instead::default())?;
+    let (manifest, is_current) = (parts.manifest(), parts.manifest().is_current_model());
+    let mut plan = match Plan::load(&parts.experiment(), Instead::default()) {
+        Err(_) if !is_current => return Err(manifest.model_mismatch(parts.folder(0), "merge these shards").into()),
+        plan => plan?,
+    };
     parts.fit(&mut plan)?;
     let first = args.folders.first().expect("the command line asks for one");
     let out = args.out.as_ref().unwrap_or(first);
     parts.refuse_as_place(out)?;
-    if !parts.manifest().is_current_model() {
-        talk::say(&format!("note: the shards are results of {}, and so is the merged folder", parts.manifest().describe_model()));
+    if !is_current {
+        talk::say(&format!("note: the shards are results of {}, and so is the merged folder", manifest.describe_model()));
     }
     if let commits @ [_, _, ..] = parts.commits().as_slice() {
         talk::say(&format!("note: the shards have the same model version but different commits: {}", commits.join(", ")));
     }
     let how = args.filling.how(parts.command(), out);
     let request = SweepRequest { plan: &plan, shard: None, parts: Some(&parts), how };
-    sweep::conduct(&request, args.json, parts.command())
+    let build = if is_current { String::new() } else { format!("  # with {}", manifest.describe_build()) };
+    sweep::conduct(&request, args.json, &format!("{}{build}", parts.command()))
 }

@@ -71,9 +71,12 @@ pub fn axes(tables: &Tables, place: &str, asked: &[String]) -> Result<Vec<usize>
 /// As [`Tables::open`].
 pub fn open(folder: &Path, worlds: &[String]) -> Result<Tables, Failure> {
     let tables = Tables::open(folder, worlds)?;
-    if let Some(manifest) = Manifest::read(folder)?.filter(|manifest| manifest.status != State::Complete) {
+    if let Some(manifest) = Manifest::read(folder)?.filter(|manifest| !manifest.is_current_model()) {
         let (model, read, asked) = (manifest.describe_model(), tables.n_rows(), manifest.asked());
-        talk::say(&format!("warning: only {read} of {asked} runs are used; this build cannot finish results of {model}"));
+        talk::say(&match manifest.status {
+            State::Complete => format!("note: these are results of {model}"),
+            _ => format!("warning: only {read} of {asked} runs are used; this build cannot finish results of {model}"),
+        });
     }
     warn_of_changed(folder, &tables);
     Ok(tables)

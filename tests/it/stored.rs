@@ -49,14 +49,16 @@ fn first_run(place: &Place, folder: &str) -> String {
 
 #[test]
 fn the_tables_of_every_release_are_read_and_its_shards_merged() {
-    for (commit, _) in RELEASES {
+    for (commit, model) in RELEASES {
         let place = release(commit);
         exits(&place, "merge sharded", 0);
         for file in ["runs.csv", "points.csv"] {
             assert_eq!(read(&place, &format!("sharded/{file}")), read(&place, &format!("sweep/{file}")), "{commit} {file}");
         }
         let [merged, stored] = ["sharded", "sweep"].map(|folder| exits(&place, &format!("summarize {folder} --json"), 0));
-        assert_eq!(merged.replace("sharded", "sweep"), stored);
+        assert_eq!(merged.lines().next().map(|json| json.replace("sharded", "sweep")).as_deref(), stored.lines().next());
+        let label = format!("\"model_version\":\"{}\"", model.unwrap_or("0.1.0+1af6806"));
+        assert!(exits(&place, "merge sharded --resume --json", 0).contains(&label), "{commit}");
         assert!(!exits(&place, "summarize run", 0).contains("warning"));
         if cfg!(feature = "plots") {
             exits(&place, "plot sweep --kind intervals", 0);
@@ -97,7 +99,11 @@ fn runs_of_a_release_are_repeated_and_resumed_only_by_its_own_model() {
             }
             continue;
         }
-        for line in lines.iter().map(String::as_str).chain(["run partnership.toml --out run"]) {
+        for line in lines.iter().map(String::as_str).chain([
+            "run partnership.toml --out run",
+            "sweep w.toml --slurm 2 --out sharded",
+            "merge sharded --resume --out interrupted",
+        ]) {
             let said = exits(&place, line, 2);
             assert!(said.contains(&format!("(commit {commit}")), "{line}\n{said}");
             assert!(

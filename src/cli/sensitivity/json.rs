@@ -3,7 +3,6 @@
 use crate::cli::words::in_json;
 use crate::experiment::sensitivity::{Dependence, Sensitivity};
 use crate::plan::Way;
-use crate::runs::MODEL_VERSION;
 use crate::stats::sensitivity::Estimate;
 use serde_json::{Value, json};
 
@@ -20,7 +19,7 @@ pub fn object(answer: &Sensitivity) -> Value {
         "design": design,
         "command": answer.swept.manifest.command,
         "seed": in_json(answer.swept.manifest.seed),
-        "model_version": MODEL_VERSION,
+        "model_version": answer.swept.manifest.model_label(),
         "runs": answer.swept.manifest.runs.total(),
         "runs_failed": answer.swept.manifest.runs.failed(),
         "answers": findings,

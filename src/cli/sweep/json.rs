@@ -3,11 +3,10 @@
 use crate::cli::words::{InOrder, in_json, numbers};
 use crate::experiment::sweep::SweepResults;
 use crate::plan::Plan;
-use crate::runs::MODEL_VERSION;
 use serde::Serialize;
 
 /// The object.
-pub fn object(plan: &Plan, finished: &SweepResults) -> impl Serialize {
+pub fn object<'a>(plan: &'a Plan, finished: &'a SweepResults, model_version: &'a str) -> impl Serialize {
     let answers = finished.told.iter().flat_map(|told| plan.points.iter().zip(&told.points));
     let points = answers.map(|(point, answers)| Point {
         point: &point.id,
@@ -20,7 +19,7 @@ pub fn object(plan: &Plan, finished: &SweepResults) -> impl Serialize {
         experiment: &plan.name,
         scenario: &plan.base.name,
         seed: in_json(plan.base.seed),
-        model_version: MODEL_VERSION,
+        model_version,
         runs: finished.runs.total(),
         runs_failed: finished.runs.failed(),
         points: points.collect(),

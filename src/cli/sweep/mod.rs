@@ -185,6 +185,9 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
         return dry::tell(&plan, args.running.threads(), args.json);
     }
     let whole = args.out.clone().unwrap_or_else(|| Path::new("output").join(&plan.name));
+    if !args.running.filling.force {
+        sweep::ensure_shards_of_current_model(&whole)?;
+    }
     if let Some(parts) = args.slurm {
         // What would make every job fail is reported now, and not after a wait in the queue.
         let how = args.running.how("", &whole);
@@ -228,7 +231,8 @@ pub fn conduct(request: &SweepRequest, json: bool, again: &str) -> Result<ExitCo
         // What a part holds is told by `merge`.
         None => String::new(),
     };
-    Output::of(json, || in_words, || json::object(request.plan, &finished)).print()?;
+    let model = request.parts.map_or_else(|| request.plan.model_version.clone(), |parts| parts.manifest().model_label());
+    Output::of(json, || in_words, || json::object(request.plan, &finished, &model)).print()?;
     let undrawn = finished.told.as_mut().and_then(|told| told.undrawn.take());
     let code = conducting::complete(request.how.out, already, &finished.runs, undrawn)?;
     if request.shard.is_some() {

@@ -44,6 +44,12 @@ impl Manifest {
         (&self.model_version, (!is_versioned).then(|| self.short_commit()))
     }
 
+    /// The model version for JSON output. The commit is appended for a model that had no version of its own: `0.1.0+1af6806`.
+    pub fn model_label(&self) -> String {
+        let (version, commit) = self.model();
+        commit.map_or_else(|| version.to_owned(), |commit| format!("{version}+{commit}"))
+    }
+
     /// The first seven digits of the commit that wrote the folder, or `unknown`.
     pub fn short_commit(&self) -> &str {
         self.commit.get(..7).unwrap_or(&self.commit)

@@ -244,12 +244,19 @@ fn earlier(plan: &Plan, folder: &Folder) -> Result<Earlier, Error> {
 /// Refuses to go on with what is no beginning of the results asked for.
 fn refuse_others(request: &SweepRequest, before: &Manifest, now: &Manifest) -> Result<(), Error> {
     let place = request.how.out;
+    let identity = |manifest: &Manifest| (manifest.scenario_hash.clone(), manifest.replicates, manifest.sweep.clone());
     match request.parts {
-        _ if before.model() == now.model() => {}
+        // This build could not simulate another model's rows again, so only the same merge may write over them.
+        _ if before.model() == now.model() && (before.is_current_model() || identity(before) == identity(now)) => {}
         None => return Err(before.cannot_resume(place)),
         Some(_) => {
-            let [found, expected] = [before, now].map(|manifest| format!("results of {}", manifest.describe_model()));
-            return Err(refusal(place, found, format!("{expected}, like the shards"), "`--out DIR` merges into a new folder"));
+            let found = format!("other results, of {}", before.describe_model());
+            return Err(refusal(
+                place,
+                found,
+                "a new folder, or a merge of these shards",
+                "`--out DIR` merges into a new folder",
+            ));
         }
     }
     let shard = |manifest: &Manifest| manifest.sweep.as_ref().and_then(|sweep| sweep.shard.clone());

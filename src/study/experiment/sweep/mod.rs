@@ -15,5 +15,5 @@ mod probe;
 pub use bench::Bench;
 pub(super) use conduct::{Ledger, run_all};
 pub use conduct::{SweepRequest, SweepResults, sweep};
-pub use parts::{Parts, refuse_other_numbers};
+pub use parts::{Parts, ensure_shards_of_current_model, refuse_other_numbers};
 pub use probe::{ENOUGH, Probe, probe};

@@ -195,6 +195,17 @@ pub fn refuse_other_numbers(whole: &Path, shard: Shard) -> Result<(), Error> {
     Ok(())
 }
 
+/// Rejects new runs in the folder of a sweep whose shards another model produced: the two could never be merged.
+///
+/// # Errors
+/// When there is such a shard.
+pub fn ensure_shards_of_current_model(whole: &Path) -> Result<(), Error> {
+    let folders = std::fs::read_dir(whole.join(SHARDS)).into_iter().flatten().flatten();
+    // A shard that cannot be read is reported by whoever uses it.
+    let mut manifests = folders.filter_map(|entry| Manifest::read(&entry.path()).ok()?);
+    manifests.find(|manifest| !manifest.is_current_model()).map_or(Ok(()), |manifest| Err(manifest.cannot_resume(whole)))
+}
+
 fn part(folder: &Path) -> Result<Option<(PathBuf, Manifest, Shard)>, Error> {
     let Some(manifest) = Manifest::read(folder)? else { return Ok(None) };
     let shard = manifest.sweep.as_ref().and_then(|sweep| Shard::parse(sweep.shard.as_ref()?).ok());
