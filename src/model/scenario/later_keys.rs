@@ -4,9 +4,9 @@
 //! default that `schema = 1` was first released with; it never changes. Any other key counts towards the identity only where its
 //! value differs from its default, so a new key needs nothing but `#[serde(default)]`.
 
-use super::file::ScenarioFile;
+use super::document::Document;
 use super::schema::{SCHEMA, ways};
-use super::write;
+use super::{read, write};
 use serde::Deserialize;
 use serde::de::IntoDeserializer;
 use serde_json::Value as Json;
@@ -39,7 +39,9 @@ pub fn identifying_text(resolved: &str) -> Cow<'_, str> {
 }
 
 fn without_defaults(resolved: &str, keys: &[Key]) -> Option<String> {
-    let mut document = write::inline(&toml::from_str::<ScenarioFile>(resolved).ok()?);
+    // Unlike plain deserialisation, the reader keeps groups in the order of the file.
+    let (file, _) = read::read(&Document::parse("", resolved).ok()?).ok().filter(|(_, problems)| problems.is_empty())?;
+    let mut document = write::inline(&file);
     // The second pass removes the new tables that the first one emptied.
     for key in keys.iter().chain(keys.iter().rev()) {
         remove(document.as_table_mut(), &key.table, key);
