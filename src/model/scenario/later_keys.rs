@@ -112,7 +112,7 @@ mod tests {
         let resolved = partnership(&[]);
         let table = resolved.split("\n[").find(|table| table.starts_with("vigilance]")).expect("defaults are written out");
         for (prefix, written) in [
-            ("judging", "judging = \"3 days\"\n"),
+            ("warm_up", "warm_up = \"0 days\"\n"),
             ("vigilance.reaction", "reaction = 1\n"),
             ("vigilance", &format!("\n[{table}")),
             ("cells.*.pull_back", "pull_back = \"15%\"\n"),
