@@ -1,9 +1,9 @@
 //! What may end a vote before its period has run out, and what makes it last longer.
 
-use super::Draft;
 use super::quorum::Quorum;
+use super::{Count, Draft, Facts, Side, Verdict, Vote};
 use crate::text::exact_part;
-use crate::units::{Ratio, Ticks};
+use crate::units::{Ratio, Ticks, Weight};
 use crate::written::Length;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -20,11 +20,43 @@ pub enum Early {
     /// The same, or it fails even if all of them vote yes.
     Decided,
     /// It carries as things stand, and ballots in favour are at least this share of the electorate's weight, whatever the quorum
-    /// (OpenZeppelin's super quorum).
+    /// (OpenZeppelin's super quorum). Below one half this can end a vote that the others could still turn.
     Super(Ratio),
 }
 
 impl Early {
+    /// Returns the verdict on a vote whose period is still running.
+    ///
+    /// Delegated votes count as not yet cast, because their owners may still vote. Quorum and majority are monotone in each side, so
+    /// a result is certain if it holds when the remaining members all stay silent, all vote yes, all vote no and all abstain.
+    pub(super) fn verdict(self, vote: &Vote, facts: &Facts) -> Verdict {
+        let count = facts.own_ballots.unwrap_or(facts.count);
+        match self {
+            Early::Never => Verdict::Open,
+            Early::Super(share) => {
+                let enough = count.yes.weight.0 >= share.ceil_of(facts.electorate.weight.0);
+                if enough && vote.carries(facts) == Some(true) { Verdict::Pass } else { Verdict::Open }
+            }
+            Early::Carried | Early::Decided => {
+                let result = |count| vote.result(&Facts { count, ..*facts });
+                let (now, cast, all) = (result(count), count.cast(), facts.electorate);
+                let may_end = now == Verdict::Pass || now == Verdict::Block && self == Early::Decided;
+                let weight = Weight(all.weight.0.saturating_sub(cast.weight.0));
+                let rest = Side { seats: all.seats.saturating_sub(cast.seats), weight };
+                let extremes = [
+                    Count { yes: count.yes + rest, ..count },
+                    Count { no: count.no + rest, ..count },
+                    Count { abstain: count.abstain + rest, ..count },
+                ];
+                if may_end && all.seats > 0 && extremes.into_iter().all(|count| result(count) == now) {
+                    now
+                } else {
+                    Verdict::Open
+                }
+            }
+        }
+    }
+
     /// When that is, behind a sentence on the vote.
     pub fn told(self) -> &'static str {
         match self {

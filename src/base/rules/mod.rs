@@ -209,6 +209,8 @@ pub struct Facts<'a> {
     pub memory: Memory,
     /// What it is like around the question.
     pub setting: Setting,
+    /// The ballots that members cast for their own seats, where `count` includes delegated votes; `None` where it has none.
+    pub own_ballots: Option<Count>,
 }
 
 impl Facts<'static> {
@@ -225,6 +227,7 @@ impl Facts<'static> {
             usual_turnout: Ratio::HALF,
             memory: Memory::default(),
             setting: Setting::default(),
+            own_ballots: None,
         }
     }
 }

@@ -63,7 +63,8 @@ pub struct Vote<T: Default + PartialEq = Ticks> {
     /// Ballots in favour that it takes besides, share of the electorate's weight, 0 to 1; reaching it is enough. Absent: none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub approval: Option<Ratio>,
-    /// What may end it before its period has run out. Default: `never`.
+    /// What may end it before its period has run out. Only final ballots count: neither delegated votes nor ballots that may be
+    /// replaced. Default: `never`.
     #[serde(default, skip_serializing_if = "is_usual")]
     pub early: Early,
     /// What may make it last longer than its period. Default: `never`.
@@ -107,6 +108,10 @@ impl Resolve for Vote {
         if ballots == Ballots::Replace && period.is_none() {
             draft.refuse("ballots", "at a meeting nobody votes twice", "add a `period`, or take `ballots` out");
         }
+        if ballots == Ballots::Replace && early != Early::Never {
+            let message = "this vote never ends early: no result is certain while ballots may be replaced";
+            draft.warn("early", message, "remove `early`, or remove `ballots = \"replace\"`");
+        }
         if let Some(hops) = delegation.and_then(|delegation| delegation.hops) {
             draft.at_least_one("delegation.hops", "hand", hops);
         }
@@ -125,33 +130,28 @@ impl Vote {
         Vote { body, period, weight, curve, cap, quorum, rounding, majority, approval, early, late, ballots, delegation }
     }
 
+    /// Returns `early`, unless replaceable ballots keep it from ever applying.
+    fn effective_early(&self) -> Early {
+        if self.ballots == Ballots::Replace { Early::Never } else { self.early }
+    }
+
     fn has_quorum(&self, facts: &Facts) -> bool {
         self.quorum.is_met(self.rounding, facts)
     }
 
-    /// The rule's word while ballots are still taken.
-    fn early_word(&self, facts: &Facts) -> Verdict {
-        let ends = |facts: &Facts| self.has_quorum(facts) && self.carries(facts) == Some(true);
-        match self.early {
-            Early::Never => Verdict::Open,
-            Early::Super(share) => {
-                let enough = facts.count.yes.weight.0 >= share.ceil_of(facts.electorate.weight.0);
-                if enough && self.carries(facts) == Some(true) { Verdict::Pass } else { Verdict::Open }
-            }
-            Early::Carried | Early::Decided => {
-                let whole = self.has_quorum(facts) && facts.electorate.seats > 0;
-                if whole && ends(&with_silent(facts, false)) {
-                    Verdict::Pass
-                } else if whole && self.early == Early::Decided && !ends(&with_silent(facts, true)) {
-                    Verdict::Block
-                } else {
-                    Verdict::Open
-                }
-            }
+    /// Returns the verdict if the vote ended now.
+    pub(super) fn result(&self, facts: &Facts) -> Verdict {
+        if !self.has_quorum(facts) {
+            return Verdict::Lapse;
+        }
+        match self.carries(facts) {
+            Some(true) => Verdict::Pass,
+            Some(false) => Verdict::Block,
+            None => Verdict::Lapse,
         }
     }
 
-    fn carries(&self, facts: &Facts) -> Option<bool> {
+    pub(super) fn carries(&self, facts: &Facts) -> Option<bool> {
         self.majority.carries(&facts.count, facts.electorate.weight).map(|carries| carries && self.is_approved(facts))
     }
 
@@ -167,7 +167,7 @@ impl Vote {
         let needs: Vec<String> = majority.into_iter().chain(quorum).chain(approval).collect();
         let needs = if needs.is_empty() { String::new() } else { format!("; {}", needs.join(" and ")) };
         // A vote that is over sooner, or later, changes how long people wait.
-        let early = self.early.told();
+        let early = self.effective_early().told();
         let late = if self.late == Late::Never { "" } else { "; it may last longer" };
         let silent = if self.delegation.is_some() { "; delegates vote for the silent" } else { "" };
         let again = if self.ballots == Ballots::Replace { "; ballots may be changed until then" } else { "" };
@@ -183,17 +183,7 @@ impl Rule for Vote {
     /// and blocks; a share of nothing is undefined, so `AtLeast` lapses rather than pass unseen.
     fn verdict(&self, facts: &Facts) -> Verdict {
         let over = facts.tabled || self.wakes_after(facts.memory).is_some_and(|period| facts.elapsed >= period);
-        if !over {
-            return self.early_word(facts);
-        }
-        if !self.has_quorum(facts) {
-            return Verdict::Lapse;
-        }
-        match self.carries(facts) {
-            Some(true) => Verdict::Pass,
-            Some(false) => Verdict::Block,
-            None => Verdict::Lapse,
-        }
+        if over { self.result(facts) } else { self.effective_early().verdict(self, facts) }
     }
 
     /// Its length so far: what extends it is in the memory.
@@ -296,7 +286,7 @@ impl Rule for Vote {
     }
 
     fn tells_who_turned_it(&self) -> bool {
-        self.early == Early::Never
+        self.effective_early() == Early::Never
     }
 
     fn needs_meeting(&self) -> bool {
@@ -331,14 +321,16 @@ impl Rule for Vote {
             .then(
                 (meeting.is_empty() || self.quorum != Quorum::None).then(|| self.quorum.provisions(self.rounding, article.votes)),
             )
-            .and_any(self.early.provision())
+            .and_any(self.effective_early().provision())
             .and_any(self.late.provision(time))
             .and_if(self.asks_again(), "a ballot may be changed until the vote ends")
             .then(self.delegation.map(|passing| passing.provisions()))
+            .and_if(self.delegation.is_some() && self.effective_early() != Early::Never, "delegated votes end no vote early")
     }
 
     fn tempo(&self, at_meeting: bool) -> Tempo {
-        let is_early = [self.early != Early::Never, self.early == Early::Decided, false];
+        let early = self.effective_early();
+        let is_early = [early != Early::Never, early == Early::Decided, false];
         let soonest = is_early.map(|is_early| if is_early || at_meeting { Tempo::AT_ONCE } else { self.period });
         Tempo { soonest, ..Tempo::of_members(at_meeting, self.longest_clock()) }
     }
@@ -405,16 +397,6 @@ impl Rule for Vote {
         let needs_refusals = self.quorum.counted() == QuorumBase::No;
         if needs_refusals { Err(PERVERSE) } else { Ok(Play::Seats) }
     }
-}
-
-/// The facts if everybody who has not voted voted alike.
-fn with_silent<'a>(facts: &Facts<'a>, in_favour: bool) -> Facts<'a> {
-    let cast = facts.count.cast();
-    let mut filled = *facts;
-    let side = if in_favour { &mut filled.count.yes } else { &mut filled.count.no };
-    side.seats += facts.electorate.seats.saturating_sub(cast.seats);
-    side.weight.0 += facts.electorate.weight.0.saturating_sub(cast.weight.0);
-    filled
 }
 
 #[cfg(test)]

@@ -205,6 +205,8 @@ impl Frame<'_> {
     fn differs(&self, without: &Counterfactual) -> bool {
         let mut facts = Facts {
             count: without.count,
+            // With delegation no ballot counts as final here, so the stage is taken to its last day.
+            own_ballots: self.facts.own_ballots.map(|_| Count::default()),
             objections: without.objections,
             pending: without.pending,
             groups: &without.groups,

@@ -113,18 +113,19 @@ impl World<'_> {
                 side.weight += rule.passed_on(standing.sitting.weight[p], hops);
             }
         }
-        let mut count = Count::default();
+        let (mut count, mut own_ballots) = (Count::default(), Count::default());
         for p in (0..mandates.len()).filter(|p| votes(*p)) {
-            let side = &mut mandates[p].side;
-            side.weight = rule.carried(standing.sitting.weight[p], side.weight, standing.sitting.electorate.weight);
-            let choice = match readers.act[p] {
-                Act::Yes => &mut count.yes,
-                Act::No => &mut count.no,
-                Act::None | Act::Abstain | Act::Judged | Act::Stands => &mut count.abstain,
+            let (side, own) = (&mut mandates[p].side, standing.sitting.weight[p]);
+            side.weight = rule.carried(own, side.weight, standing.sitting.electorate.weight);
+            let (choice, own_choice) = match readers.act[p] {
+                Act::Yes => (&mut count.yes, &mut own_ballots.yes),
+                Act::No => (&mut count.no, &mut own_ballots.no),
+                Act::None | Act::Abstain | Act::Judged | Act::Stands => (&mut count.abstain, &mut own_ballots.abstain),
             };
             *choice = *choice + *side;
+            own_choice.add(own);
         }
-        standing.sitting.count = count;
+        (standing.sitting.count, standing.sitting.own_ballots) = (count, Some(own_ballots));
         standing.sitting.mandates = mandates;
     }
 }

@@ -53,6 +53,8 @@ pub(in crate::world) struct Sitting {
     pub took_part: u32,
     pub electorate: Side,
     pub count: Count,
+    /// `count` without delegated votes, where the rule has delegation.
+    pub own_ballots: Option<Count>,
     pub objections: Side,
     pub pending: Side,
     pub groups: Vec<GroupFacts>,
@@ -119,7 +121,7 @@ impl Sitting {
         with_defaults!(Sitting {
             stage: StageId(0), closes: Tick::NEVER, latest: Tick::NEVER, only_no_from: Tick::NEVER, weight, run_of;
             row, live, opened, stopped, touched, tabled, for_hat, by_group, chosen, ballots, claim, memory, accusers, took_part,
-            electorate, count, objections, pending, groups, mandates, expected
+            electorate, count, own_ballots, objections, pending, groups, mandates, expected
         })
     }
 

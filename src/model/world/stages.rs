@@ -114,6 +114,7 @@ impl<'s> World<'s> {
             elapsed: self.now.since(sitting.opened),
             electorate: sitting.electorate,
             count: sitting.count,
+            own_ballots: sitting.own_ballots,
             objections: sitting.objections,
             pending: sitting.pending,
             groups,

@@ -5,6 +5,7 @@
 //! |---|---|
 //! | dual governance, its signalling and its way back | [`protest`] |
 //! | votes with what ends them early or late, councils, consent, one member's word, optimistic review, conviction | [`questions`] |
+//! | verdicts before the deadline, under every way in which the other members could still act | [`early`] |
 //! | timelocks and retention, the approval hat | [`clocks`] |
 //! | routes: stages strung together | [`routes`] |
 //! | bonds that double, what jurors share | [`disputes`] |
@@ -17,6 +18,7 @@ mod choices;
 mod clocks;
 mod committees;
 mod disputes;
+mod early;
 mod leaving;
 mod offices;
 mod protest;

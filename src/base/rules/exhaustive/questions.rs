@@ -128,28 +128,6 @@ fn every_path_of_a_vote_ends_within_its_bounds() {
     }
 }
 
-#[test]
-fn what_ends_a_vote_early_nobody_could_have_turned() {
-    let mut ended = 0;
-    for rule in votes().into_iter().filter(|rule| matches!(rule.early, Early::Carried | Early::Decided)) {
-        for asked in partly() {
-            let word = rule.verdict(&asked.facts());
-            if word == Verdict::Open {
-                continue;
-            }
-            ended += 1;
-            let silent_to_the_end = std::iter::once(asked);
-            for last in asked.completions(&WORDS).into_iter().chain(silent_to_the_end) {
-                let plain = Vote { early: Early::Never, ..rule.clone() };
-                let at_the_end = plain.verdict(&Question { day: 9, ..last }.facts());
-                let passes = at_the_end == Verdict::Pass;
-                assert_eq!(passes, word == Verdict::Pass, "{rule:?} {asked:?} {last:?}: {at_the_end:?}");
-            }
-        }
-    }
-    assert!(ended > 100);
-}
-
 /// Every state in which some have spoken and others have not.
 fn partly() -> Vec<Question> {
     let mut found = vec![Question::OPENING];
