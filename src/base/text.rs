@@ -138,6 +138,9 @@ pub fn counted(n: u32, what: &str) -> String {
 
 /// A share as people say it: `half`, `two thirds`, `15 %`, `four of seven`.
 pub fn part(share: Ratio) -> String {
+    if let Some(share) = share.strictly_above() {
+        return format!("more than {}", part(share));
+    }
     let percent = 100.0 * share.value();
     match ((10.0 * percent).round() as u32, share.den) {
         (333, _) => "a third".to_owned(),
@@ -151,10 +154,18 @@ pub fn part(share: Ratio) -> String {
 
 /// The same for a text that binds, where nothing is rounded: `66.7 %` is not two thirds.
 pub fn exact_part(share: Ratio) -> String {
+    if let Some(share) = share.strictly_above() {
+        return format!("more than {}", exact_part(share));
+    }
     match Ratio::new(share.num, share.den).map(|share| (share.num, share.den)) {
         Some((1, 2 | 3) | (2, 3) | (3, 4)) => part(share),
         _ => share.to_string().replace('%', " %"),
     }
+}
+
+/// Describes a threshold as `at least half` or, if it is strict, `more than half`. `words` is [`part`] or [`exact_part`].
+pub fn at_least(share: Ratio, words: fn(Ratio) -> String) -> String {
+    if share.strictly_above().is_some() { words(share) } else { format!("at least {}", words(share)) }
 }
 
 /// Whole sentences, in order. Each gets its capital and its full stop as it is added.

@@ -224,7 +224,7 @@ fn body<'s>(scenario: &'s Scenario, stage: &Stage) -> Option<&'s Body> {
 fn the_quorum(share: Option<Ratio>) -> String {
     match share {
         None => "the quorum".to_owned(),
-        Some(share) if share.den == 3 => format!("the quorum of {}", exact_part(share)),
+        Some(share) if share.den == 3 || share.strictly_above().is_some() => format!("the quorum of {}", exact_part(share)),
         Some(share) => format!("the quorum of {}", share.to_string().replace('%', " %")),
     }
 }

@@ -12,10 +12,10 @@ use super::tally::run_off::run_off;
 use super::tally::snapshot::{add_up, last_round};
 use super::weight::{Basis, Curve};
 use super::{Article, Asks, Draft, Enough, Facts, Opening, Play, Resolve, Rule, Tempo, Verdict, Weighting, round};
-use crate::text::{Prose, count, exact_part, part};
+use crate::text::{Prose, at_least, count, exact_part, part};
 use crate::theory::ballots::Counting;
 use crate::units::{Ratio, Tick, Ticks, Weight};
-use crate::written::Length;
+use crate::written::{Length, Threshold};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -40,7 +40,8 @@ pub struct Choice<T = Ticks> {
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub or_none: bool,
     /// Share of the electorate's weight that must take part, 0 to 1, or nothing passes; reaching it is enough. Absent: none.
-    #[serde(skip_serializing_if = "Option::is_none")]
+    #[serde(default, deserialize_with = "Threshold::read", skip_serializing_if = "Option::is_none")]
+    #[schemars(with = "Option<Threshold>")]
     pub quorum: Option<Ratio>,
     /// What a seat's weight is read from. Default: `per_seat`.
     #[serde(default)]
@@ -348,7 +349,7 @@ impl Rule for Choice {
             .and(format!("{most}, and the others lapse"))
             .and("a tie for a winning place goes to the older request, and none passes without a vote")
             .and_if(self.or_none, "\"None of these\" is on the ballot, and nothing passes that comes behind it")
-            .and_any(self.quorum.map(|share| format!("all lapse unless at least {} of all votes are cast", exact_part(share))))
+            .and_any(self.quorum.map(|share| format!("all lapse unless {} of all votes are cast", at_least(share, exact_part))))
     }
 
     fn tempo(&self, _at_meeting: bool) -> Tempo {

@@ -4,7 +4,7 @@ use super::quorum::Quorum;
 use super::{Count, Draft, Facts, Side, Verdict, Vote};
 use crate::text::exact_part;
 use crate::units::{Ratio, Ticks, Weight};
-use crate::written::Length;
+use crate::written::{Length, Threshold};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -21,7 +21,11 @@ pub enum Early {
     Decided,
     /// It carries as things stand, and ballots in favour are at least this share of the electorate's weight, whatever the quorum
     /// (OpenZeppelin's super quorum). Below one half this can end a vote that the others could still turn.
-    Super(Ratio),
+    Super(
+        #[serde(deserialize_with = "Threshold::read")]
+        #[schemars(with = "Threshold")]
+        Ratio,
+    ),
 }
 
 impl Early {

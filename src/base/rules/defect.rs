@@ -55,6 +55,7 @@ impl Defect {
     /// That of a share which asks for another number of seats than the simple fraction that it was rounded from: seven of nine for
     /// `66.7%`, six for `2/3`; or than the majority that `51%` stands for. `None` where both ask for the same.
     pub fn of_rounding(path: &str, share: Ratio, reach: Enough, seats: u32) -> Option<Defect> {
+        let (share, reach) = share.strictly_above().map_or((share, reach), |share| (share, Enough::Above));
         let needed = |share: Ratio| match reach {
             Enough::AtLeast => share.ceil_of(seats.into()),
             Enough::Above => share.floor_of(seats.into()) + 1,
@@ -65,7 +66,7 @@ impl Defect {
             let mend = match reach {
                 Enough::Above => "`\"50%\"`".to_owned(),
                 Enough::AtLeast if path.ends_with("majority") => "`above` for `at_least`, with `\"50%\"`,".to_owned(),
-                Enough::AtLeast | Enough::Down => format!("`\"{most}/{seats}\"`"),
+                Enough::AtLeast | Enough::Down => "`\"> 50%\"`".to_owned(),
             };
             ("more than half".to_owned(), most, format!("write {mend} if a majority is meant"))
         } else {

@@ -1,8 +1,8 @@
 //! Elections of a body's seats: who is elected, for how long, and when those who elected want somebody else.
 
-use crate::text::{Prose, counted, exact_part};
+use crate::text::{Prose, at_least, counted, exact_part};
 use crate::units::{BodyId, Ratio, Ticks};
-use crate::written::Length;
+use crate::written::{Length, Threshold};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -23,6 +23,8 @@ pub enum Ballot {
 #[schemars(rename = "RecallFile", bound = "T: JsonSchema + Serialize + From<Length>")]
 pub struct Recall<T = Ticks> {
     /// Share of the electors that must be past their patience, 0 to 1; meeting it exactly is enough.
+    #[serde(deserialize_with = "Threshold::read")]
+    #[schemars(with = "Threshold")]
     pub share: Ratio,
     /// Time between two questions, above 0. Default: 30 days, assumed.
     #[serde(default = "a_month::<T>")]
@@ -84,8 +86,8 @@ impl Election {
     /// In words, with who the `electors` are; `time` says a length.
     pub fn provisions(&self, electors: &str, time: &dyn Fn(Ticks) -> String) -> Prose {
         let recall = |recall: Recall| {
-            let (every, share) = (time(recall.every), exact_part(recall.share));
-            Prose::of(format!("every {every} those in office can be recalled by at least {share} of the electors"))
+            let (every, share) = (time(recall.every), at_least(recall.share, exact_part));
+            Prose::of(format!("every {every} those in office can be recalled by {share} of the electors"))
                 .and("an election follows at once, in which they may not stand")
         };
         let (seats, votes) = (counted(self.seats, "seat"), counted(self.votes_each(), "candidate"));

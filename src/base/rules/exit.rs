@@ -11,7 +11,7 @@
 use super::draft::{a_fifth, nothing};
 use crate::text::{Prose, exact_part};
 use crate::units::{Money, Ratio, Tick, Ticks};
-use crate::written::Length;
+use crate::written::{Length, Threshold};
 use num_bigint::BigUint;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -92,6 +92,8 @@ impl<T: From<Length>> Default for Notice<T> {
 pub struct ForkRight<T = Ticks> {
     /// Share of the money paid in that must be exceeded, 0 to 1, in whole ten-thousandths. Default: 20%.
     #[serde(default = "a_fifth")]
+    #[serde(deserialize_with = "Threshold::read_exceeded")]
+    #[schemars(with = "Threshold")]
     pub above: Ratio,
     /// How long others may join, from the evening on which it was exceeded, above 0. Default: 7 days.
     #[serde(default = "a_week::<T>")]

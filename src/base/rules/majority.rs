@@ -4,6 +4,7 @@ use super::quorum::{Gap, QuorumBase};
 use super::{Count, Side};
 use crate::text::{Prose, exact_part, part};
 use crate::units::{Ratio, Weight};
+use crate::written::Threshold;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -15,17 +16,41 @@ pub enum Majority {
     #[default]
     Half,
     /// Yes above this share of yes and no. A tie fails.
-    Above(Ratio),
+    Above(
+        #[serde(deserialize_with = "Threshold::read_exceeded")]
+        #[schemars(with = "Threshold")]
+        Ratio,
+    ),
     /// Yes at least this share of yes and no. A tie passes.
-    AtLeast(Ratio),
+    AtLeast(
+        #[serde(deserialize_with = "Threshold::read")]
+        #[schemars(with = "Threshold")]
+        Ratio,
+    ),
     /// Yes above this share of all ballots, abstentions among them ("a majority of those present"). A tie fails.
-    AboveOfCast(Ratio),
+    AboveOfCast(
+        #[serde(deserialize_with = "Threshold::read_exceeded")]
+        #[schemars(with = "Threshold")]
+        Ratio,
+    ),
     /// Yes at least this share of all ballots, abstentions among them. A tie passes.
-    AtLeastOfCast(Ratio),
+    AtLeastOfCast(
+        #[serde(deserialize_with = "Threshold::read")]
+        #[schemars(with = "Threshold")]
+        Ratio,
+    ),
     /// Yes above this share of the whole electorate. A tie fails.
-    AboveOfAll(Ratio),
+    AboveOfAll(
+        #[serde(deserialize_with = "Threshold::read_exceeded")]
+        #[schemars(with = "Threshold")]
+        Ratio,
+    ),
     /// Yes at least this share of the whole electorate. A tie passes.
-    AtLeastOfAll(Ratio),
+    AtLeastOfAll(
+        #[serde(deserialize_with = "Threshold::read")]
+        #[schemars(with = "Threshold")]
+        Ratio,
+    ),
 }
 
 /// What a majority asks of the ballots in favour.
@@ -71,10 +96,31 @@ impl Majority {
         Gap { counted: QuorumBase::Yes, among, had: count.yes, whole, needed: Weight(needed), is_more }
     }
 
+    /// Returns the share that it requires.
+    pub(super) fn share(&self) -> Ratio {
+        self.bar(&Count::default(), Side::default()).share
+    }
+
+    /// Returns the same kind of majority with another share.
+    pub(super) fn with_share(self, share: Ratio) -> Majority {
+        match self {
+            Majority::Half | Majority::Above(_) => Majority::Above(share),
+            Majority::AtLeast(_) => Majority::AtLeast(share),
+            Majority::AboveOfCast(_) => Majority::AboveOfCast(share),
+            Majority::AtLeastOfCast(_) => Majority::AtLeastOfCast(share),
+            Majority::AboveOfAll(_) => Majority::AboveOfAll(share),
+            Majority::AtLeastOfAll(_) => Majority::AtLeastOfAll(share),
+        }
+    }
+
     fn bar(&self, count: &Count, electorate: Side) -> Bar {
-        let of_sides = |share, is_more| Bar { among: Some(QuorumBase::YesAndNo), whole: count.yes + count.no, share, is_more };
-        let of_cast = |share, is_more| Bar { among: Some(QuorumBase::Cast), whole: count.cast(), share, is_more };
-        let of_all = |share, is_more| Bar { among: None, whole: electorate, share, is_more };
+        let bar = |among, whole, share: Ratio, is_more| match share.strictly_above() {
+            Some(share) => Bar { among, whole, share, is_more: true },
+            None => Bar { among, whole, share, is_more },
+        };
+        let of_sides = |share, is_more| bar(Some(QuorumBase::YesAndNo), count.yes + count.no, share, is_more);
+        let of_cast = |share, is_more| bar(Some(QuorumBase::Cast), count.cast(), share, is_more);
+        let of_all = |share, is_more| bar(None, electorate, share, is_more);
         match *self {
             Majority::Half => of_sides(Ratio::HALF, true),
             Majority::Above(share) => of_sides(share, true),

@@ -5,9 +5,9 @@ use super::weight::{Basis, Curve};
 use super::{
     Article, Asks, Draft, Electors, Enough, Facts, GroupFacts, Opening, Play, Resolve, Rule, Side, Tempo, Verdict, Weighting,
 };
-use crate::text::{Prose, count, counted, exact_part, part};
+use crate::text::{Prose, at_least, count, counted, exact_part, part};
 use crate::units::{Money, Ratio, Ticks, Weight};
-use crate::written::Length;
+use crate::written::{Length, Threshold};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -38,9 +38,17 @@ pub enum Objections {
     /// At least this many seats, from 1.
     Seats(u32),
     /// At least this share of the electorate's weight (Aragon).
-    Weight(Ratio),
+    Weight(
+        #[serde(deserialize_with = "Threshold::read")]
+        #[schemars(with = "Threshold")]
+        Ratio,
+    ),
     /// More than this share of the electorate's weight (Cosmos).
-    WeightAbove(Ratio),
+    WeightAbove(
+        #[serde(deserialize_with = "Threshold::read_exceeded")]
+        #[schemars(with = "Threshold")]
+        Ratio,
+    ),
     /// At least this much weight, votes, above 0 (Snapshot X).
     Votes(Weight),
     /// Enough groups, each with enough of its own weight; any tier will do (Optimism).
@@ -54,6 +62,8 @@ pub struct GroupTier {
     /// Groups needed, from 1.
     pub count: u32,
     /// Share of each group's own weight, 0 to 1; meeting it exactly is enough.
+    #[serde(deserialize_with = "Threshold::read")]
+    #[schemars(with = "Threshold")]
     pub each: Ratio,
 }
 
@@ -249,13 +259,13 @@ impl Rule for Optimistic {
         let Article { what, who, meeting, time, votes, .. } = article;
         let tier = |tier: &GroupTier| {
             let each = if tier.count == 1 { "objects with" } else { "object, each with" };
-            format!("{} {each} at least {} of its own votes", counted(tier.count, "group"), exact_part(tier.each))
+            format!("{} {each} {} of its own votes", counted(tier.count, "group"), at_least(tier.each, exact_part))
         };
         let enough = match &self.objections {
             Objections::Seats(1) if article.seats == 1 => "there is an objection".to_owned(),
             Objections::Seats(1) => "one of them objects".to_owned(),
             Objections::Seats(seats) => format!("{} of them object", count(*seats)),
-            Objections::Weight(share) => format!("members with at least {} of all votes object", exact_part(*share)),
+            Objections::Weight(share) => format!("members with {} of all votes object", at_least(*share, exact_part)),
             Objections::WeightAbove(share) => format!("members with more than {} of all votes object", exact_part(*share)),
             Objections::Votes(weight) => format!("members with at least {} between them object", votes(*weight)),
             Objections::Groups(tiers) => tiers.iter().map(tier).collect::<Vec<_>>().join(", or "),

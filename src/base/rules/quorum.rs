@@ -7,9 +7,9 @@ use super::defect::{QuorumCheck, share_below};
 use super::turnout::Dynamic;
 use super::wide::Wide;
 use super::{Facts, Side};
-use crate::text::{Prose, exact_part, part};
+use crate::text::{Prose, at_least, exact_part, part};
 use crate::units::{Ratio, Weight};
-use crate::written::Factor;
+use crate::written::{Factor, Threshold};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -44,7 +44,7 @@ pub enum Rounding {
     Ceil,
 }
 
-/// What must take part for a vote to count; meeting it exactly is enough.
+/// What must take part for a vote to count. Meeting it exactly is enough, unless the share is strict: `"> 50%"`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum Quorum {
@@ -52,15 +52,35 @@ pub enum Quorum {
     #[default]
     None,
     /// All ballots: share of the electorate's weight.
-    Participation(Ratio),
+    Participation(
+        #[serde(deserialize_with = "Threshold::read")]
+        #[schemars(with = "Threshold")]
+        Ratio,
+    ),
     /// Ballots in favour: share of the electorate's weight.
-    For(Ratio),
+    For(
+        #[serde(deserialize_with = "Threshold::read")]
+        #[schemars(with = "Threshold")]
+        Ratio,
+    ),
     /// Ballots in favour and abstentions: share of the electorate's weight.
-    ForAndAbstain(Ratio),
+    ForAndAbstain(
+        #[serde(deserialize_with = "Threshold::read")]
+        #[schemars(with = "Threshold")]
+        Ratio,
+    ),
     /// Ballots in favour and against: share of the electorate's weight.
-    ForAndAgainst(Ratio),
+    ForAndAgainst(
+        #[serde(deserialize_with = "Threshold::read")]
+        #[schemars(with = "Threshold")]
+        Ratio,
+    ),
     /// Ballots against: share of the electorate's weight.
-    Against(Ratio),
+    Against(
+        #[serde(deserialize_with = "Threshold::read")]
+        #[schemars(with = "Threshold")]
+        Ratio,
+    ),
     /// Ballots in favour: votes.
     ForWeight(Weight),
     /// All ballots: votes.
@@ -101,9 +121,9 @@ impl Quorum {
             _ if self.share().is_some_and(|share| share.num == 0) => return None,
             Quorum::None => return None,
             Quorum::Participation(share) | Quorum::ForAndAgainst(share) => format!("{} {must}", part(share)),
-            Quorum::For(share) if share.value() >= 0.5 => format!("at least {} of all {must}", part(share)),
+            Quorum::For(share) if share.value() >= 0.5 => format!("{} of all {must}", at_least(share, part)),
             Quorum::For(share) | Quorum::ForAndAbstain(share) | Quorum::Against(share) => {
-                format!("{more}at least {} of all {must}", part(share))
+                format!("{more}{} of all {must}", at_least(share, part))
             }
             Quorum::ForWeight(weight) => format!("{more}at least {} must be in favour", votes(weight)),
             Quorum::ParticipationWeight(weight) => format!("{} must be cast", votes(weight)),
@@ -141,6 +161,17 @@ impl Quorum {
             | Quorum::ForAndAgainst(share)
             | Quorum::Against(share) => Some(*share),
             _ => None,
+        }
+    }
+
+    /// Returns a quorum of the same ballots with another share.
+    pub(super) fn with_share(self, share: Ratio) -> Quorum {
+        match self.counted() {
+            QuorumBase::Cast => Quorum::Participation(share),
+            QuorumBase::Yes => Quorum::For(share),
+            QuorumBase::YesAndAbstain => Quorum::ForAndAbstain(share),
+            QuorumBase::YesAndNo => Quorum::ForAndAgainst(share),
+            QuorumBase::No => Quorum::Against(share),
         }
     }
 
@@ -199,6 +230,7 @@ impl Quorum {
             | Quorum::ForAndAgainst(share)
             | Quorum::Against(share) => match rounding {
                 Rounding::Exact => share.is_reached_by(part, whole),
+                Rounding::Floor if share.strictly_above().is_some() => part > down(share.floor_of(whole)),
                 Rounding::Floor => part >= down(share.floor_of(whole)),
                 Rounding::Ceil => part >= up(share.ceil_of(whole)),
             },
@@ -227,8 +259,8 @@ impl Quorum {
             QuorumBase::YesAndNo => "are cast for or against it",
             QuorumBase::No => "are against it",
         };
-        let least = |amount: String| Prose::of(format!("it lapses unless at least {amount} {are}"));
-        let of_all = |share| least(format!("{} of all votes", exact_part(share)));
+        let least = |amount: String| Prose::of(format!("it lapses unless {amount} {are}"));
+        let of_all = |share| least(format!("{} of all votes", at_least(share, exact_part)));
         let rounded = |way: &str| format!("the number needed is rounded {way} to a whole vote");
         match *self {
             Quorum::None => Prose::of("there is no minimum turnout"),
@@ -239,7 +271,7 @@ impl Quorum {
             | Quorum::Against(share) => of_all(share)
                 .and_if(rounding == Rounding::Floor, rounded("down"))
                 .and_if(rounding == Rounding::Ceil, rounded("up")),
-            Quorum::ForWeight(weight) | Quorum::ParticipationWeight(weight) => least(votes(weight)),
+            Quorum::ForWeight(weight) | Quorum::ParticipationWeight(weight) => least(format!("at least {}", votes(weight))),
             Quorum::SquareRoot(factor) => Prose::of("it lapses unless enough members vote")
                 .and(format!("that takes {factor} times the square root of the number of members")),
             Quorum::FollowsTurnout { min, max } => of_all(min)

@@ -4,7 +4,7 @@ use super::weight::Basis;
 use super::{Article, Asks, Draft, Facts, Opening, Play, Resolve, Rule, Tempo, Verdict, Weighting};
 use crate::text::{Prose, exact_part};
 use crate::units::{Ratio, Ticks};
-use crate::written::Length;
+use crate::written::{Length, Threshold};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -18,6 +18,8 @@ pub struct Retains {
     #[serde(default = "contribution")]
     pub weight: Basis,
     /// Share of the weight, 0 to 1; as much is enough, rounded down.
+    #[serde(deserialize_with = "Threshold::read")]
+    #[schemars(with = "Threshold")]
     pub share: Ratio,
 }
 
@@ -72,7 +74,10 @@ impl Rule for Timelock {
     /// share of one third, which differs by rounding only.
     fn verdict(&self, facts: &Facts) -> Verdict {
         let still = facts.setting.still.unwrap_or(facts.electorate).weight;
-        let too_few = |retains: &Retains| still.0 < retains.share.floor_of(facts.electorate.weight.0);
+        let too_few = |Retains { share, .. }: &Retains| match share.strictly_above() {
+            Some(_) => !share.is_reached_by(still.0, facts.electorate.weight.0),
+            None => still.0 < share.floor_of(facts.electorate.weight.0),
+        };
         if facts.elapsed < self.delay || self.held_by_protest && facts.setting.held {
             Verdict::Open
         } else if self.retains.as_ref().is_some_and(too_few) {
@@ -116,7 +121,8 @@ impl Rule for Timelock {
         let Article { what, who, time, .. } = article;
         let retains = |retains: &Retains| {
             let share = exact_part(retains.share);
-            Prose::of(format!("it lapses if departures from among {who} leave less than {share} of their votes"))
+            let too_little = if retains.share.strictly_above().is_some() { "no" } else { "less than" };
+            Prose::of(format!("it lapses if departures from among {who} leave {too_little} {share} of their votes"))
                 .then(self.weighting().provisions())
         };
         Prose::of(format!("{what} waits {}", time(self.delay)))

@@ -15,9 +15,9 @@ use super::weight::{Basis, Curve};
 use super::{
     Article, Count, Draft, Electors, Enough, Facts, Memory, Opening, Play, Resolve, Rule, Side, Tempo, Verdict, Weighting,
 };
-use crate::text::{Prose, exact_part, part};
+use crate::text::{Prose, at_least, exact_part, part};
 use crate::units::{Ratio, Ticks, Weight};
-use crate::written::Length;
+use crate::written::{Length, Threshold};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -61,7 +61,8 @@ pub struct Vote<T: Default + PartialEq = Ticks> {
     #[serde(default)]
     pub majority: Majority,
     /// Ballots in favour that it takes besides, share of the electorate's weight, 0 to 1; reaching it is enough. Absent: none.
-    #[serde(skip_serializing_if = "Option::is_none")]
+    #[serde(default, deserialize_with = "Threshold::read", skip_serializing_if = "Option::is_none")]
+    #[schemars(with = "Option<Threshold>")]
     pub approval: Option<Ratio>,
     /// What may end it before its period has run out. Only final ballots count: neither delegated votes nor ballots that may be
     /// replaced. Default: `never`.
@@ -163,7 +164,7 @@ impl Vote {
     fn needs(&self, article: &Article) -> String {
         let majority = self.majority.told();
         let quorum = self.quorum.told(majority.is_none(), article.votes);
-        let approval = self.approval.map(|share| format!("at least {} of all must say yes", part(share)));
+        let approval = self.approval.map(|share| format!("{} of all must say yes", at_least(share, part)));
         let needs: Vec<String> = majority.into_iter().chain(quorum).chain(approval).collect();
         let needs = if needs.is_empty() { String::new() } else { format!("; {}", needs.join(" and ")) };
         // A vote that is over sooner, or later, changes how long people wait.
@@ -316,7 +317,9 @@ impl Rule for Vote {
         let period = self.period.map_or_else(String::new, |period| format!(" {within} {}", time(period)));
         Prose::of(format!("{what} goes to a vote of {who}{meeting}{period}"))
             .then(self.majority.provisions())
-            .and_any(self.approval.map(|share| format!("besides, at least {} of all votes must be in favour", exact_part(share))))
+            .and_any(
+                self.approval.map(|share| format!("besides, {} of all votes must be in favour", at_least(share, exact_part))),
+            )
             // How many must come to a meeting is its body's to say.
             .then(
                 (meeting.is_empty() || self.quorum != Quorum::None).then(|| self.quorum.provisions(self.rounding, article.votes)),

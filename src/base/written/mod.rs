@@ -3,10 +3,12 @@
 
 pub mod number;
 pub mod share;
+mod threshold;
 pub mod time;
 
 pub use number::{NonNegative, Number, Positive, Seed};
 pub use share::{Factor, ratio_of};
+pub use threshold::Threshold;
 pub use time::{Length, Rate};
 
 use crate::units::{Money, Ratio, Weight};
@@ -34,6 +36,10 @@ schemas! {
     Ratio, { "oneOf": [
         { "type": "number", "minimum": 0, "maximum": 1 },
         { "type": "string", "pattern": "^[0-9]+(\\.[0-9]+)?%?$|^[0-9]+ */ *[0-9]+$" }
+    ] };
+    Threshold, { "oneOf": [
+        { "type": "number", "minimum": 0, "maximum": 1 },
+        { "type": "string", "pattern": "^(>=? *)?([0-9]+(\\.[0-9]+)?%?|[0-9]+ */ *[0-9]+)$" }
     ] };
     Factor, { "oneOf": [
         { "type": "number", "minimum": 0 },

@@ -57,6 +57,7 @@ impl Fraction for Ratio {
                 let share = share.map_or(percent / 100.0, Ratio::value);
                 format!("shares are fractions; {percent} percent is `{share}`")
             }
+            _ if found.starts_with('>') => "only a fixed threshold, such as a quorum, can be strict: remove the `>`".into(),
             _ => "write a share as `0.25`, `\"25%\"` or `\"2/3\"`".into(),
         }
     }
@@ -136,6 +137,9 @@ fn exact_decimal(ratio: Ratio, places: u32) -> Option<String> {
 
 impl fmt::Display for Ratio {
     fn fmt(&self, out: &mut fmt::Formatter) -> fmt::Result {
+        if let Some(share) = self.strictly_above() {
+            return write!(out, "> {share}");
+        }
         let Ratio { num, den } = *self;
         let percent = num.checked_mul(100).and_then(|num| Ratio::new(num, den)).and_then(|ratio| exact_decimal(ratio, 4));
         let text = percent.map_or_else(|| format!("{num}/{den}"), |percent| format!("{percent}%"));

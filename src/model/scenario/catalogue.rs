@@ -6,6 +6,7 @@ use super::document::{Node, entries};
 use super::file::{Length, Rate};
 use super::schema::{SCHEMA, Way, ways};
 use folkmoot_base::units::Ratio;
+use folkmoot_base::written::Threshold;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use std::sync::LazyLock;
@@ -19,7 +20,7 @@ pub const PLACEHOLDERS: [(&str, &str, &str); 8] = [
     ("TEXT", "\"board\"", "a name or other words, in quotes"),
     ("COUNT", "3", "a whole number"),
     ("NUMBER", "2_500", "or 0.4; \"major units\" of money are whole euros, dollars or the like"),
-    ("SHARE", "\"2/3\"", "or \"40%\" or 0.4, compared exactly"),
+    ("SHARE", "\"2/3\"", "or \"40%\" or 0.4, compared exactly; a threshold can be strict: \"> 50%\""),
     ("TIME", "\"7 days\"", "or hours, weeks, months, years"),
     ("RATE", "\"2 per month\"", "or \"1 per 90 days\", or a number a day"),
     ("FLAG", "true", "or false"),
@@ -168,9 +169,14 @@ fn description(shape: &Value) -> String {
 
 /// `None` for a number that is written as a text because it is so long.
 fn placeholder(kind: &str, shape: &Value) -> Option<&'static str> {
-    static PATTERNS: LazyLock<[(&str, Value); 3]> = LazyLock::new(|| {
+    static PATTERNS: LazyLock<[(&str, Value); 4]> = LazyLock::new(|| {
         use schemars::schema_for;
-        let quantities = [("TIME", schema_for!(Length)), ("RATE", schema_for!(Rate)), ("SHARE", schema_for!(Ratio))];
+        let quantities = [
+            ("TIME", schema_for!(Length)),
+            ("RATE", schema_for!(Rate)),
+            ("SHARE", schema_for!(Ratio)),
+            ("SHARE", schema_for!(Threshold)),
+        ];
         quantities.map(|(name, shape)| (name, shape.pointer("/oneOf/1").unwrap_or(shape.as_value())["pattern"].clone()))
     });
     match (kind, shape.get("pattern")) {

@@ -223,13 +223,14 @@ fn of_text(all: &[Way], text: &str) -> Vec<String> {
     if !all.iter().any(|way| way.shape.get("pattern").is_some()) {
         return Vec::new();
     }
+    let (sign, text) = text.strip_prefix("> ").map_or(("", text), |share| ("> ", share));
     let end = text.find(|c: char| !c.is_ascii_digit() && c != '.' && c != '_').unwrap_or(text.len());
     let (number, unit) = text.split_at(end);
     let Ok(number) = number.replace('_', "").parse::<f64>() else { return Vec::new() };
     let mut others = scaled(number, false);
     let whole = scaled(number, true).into_iter().filter(|whole| whole != "0" && !others.contains(whole));
     others.extend(whole.collect::<Vec<_>>());
-    others.iter().map(|number| quoted(&format!("{number}{unit}"))).collect()
+    others.iter().map(|number| quoted(&format!("{sign}{number}{unit}"))).collect()
 }
 
 /// Twice and half as much; of nothing, a little.

@@ -5,6 +5,7 @@ use super::file::{Length, NonNegative, Number, with_defaults};
 use crate::attack::Move;
 use folkmoot_base::rules::{Exit, Reputation, Weighting, dual_governance};
 use folkmoot_base::units::{BodyId, CellId, GroupId, Money, Ratio, SourceId, Ticks};
+use folkmoot_base::written::Threshold;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -135,7 +136,8 @@ pub struct CaptureConditions {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub by_control: Option<Length>,
     /// When on any day more than this share of the money paid in by then was diverted, 0 to 1. Absent: never.
-    #[serde(skip_serializing_if = "Option::is_none")]
+    #[serde(default, deserialize_with = "Threshold::read_exceeded", skip_serializing_if = "Option::is_none")]
+    #[schemars(with = "Option<Threshold>")]
     pub drained_above: Option<Ratio>,
 }
 

@@ -75,7 +75,9 @@ impl Config {
     /// In words, with how long a `rage_quit` takes; `time` says a length.
     pub fn provisions(&self, rage_quit: u64, time: &dyn Fn(u64) -> String) -> Prose {
         // A share such as a third has lost its last digits here.
-        let seal = |support: u64| Ratio::new(support / (WHOLE / 1_000_000), 1_000_000).map(exact_part).unwrap_or_default();
+        let share = |support: u64| Ratio::new(support / (WHOLE / 1_000_000), 1_000_000).map(exact_part).unwrap_or_default();
+        // A strict seal is one part above its share.
+        let seal = |support: u64| if support % (WHOLE / 1_000_000) == 1 { "more than " } else { "" }.to_owned() + &share(support);
         let (first, second) = (seal(self.first_seal), seal(self.second_seal));
         let [least, growth, most] = [self.withdraw_min, self.withdraw_growth, self.withdraw_max].map(time);
         Prose::of(format!("a protest by {first} of all votes holds decisions back for {}", time(self.min_duration)))

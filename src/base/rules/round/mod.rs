@@ -11,10 +11,10 @@ pub mod matching;
 
 use super::weight::{Basis, Curve};
 use super::{Article, Count, Draft, Facts, Opening, Play, Resolve, Rule, Tempo, Verdict, Weighting};
-use crate::text::{Prose, exact_part, part};
+use crate::text::{Prose, at_least, exact_part, part};
 use crate::theory::quadratic_funding::Matching;
 use crate::units::{Money, Ratio, Tick, Ticks, Weight};
-use crate::written::{Factor, Length};
+use crate::written::{Factor, Length, Threshold};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -56,6 +56,8 @@ pub enum Sharing {
     /// The best scored first, as long as it fits: 1 for a ballot in favour, a half for an abstention, 0 for one against.
     BestScores {
         /// Mean score that it takes, 0 to 1.
+        #[serde(deserialize_with = "Threshold::read")]
+        #[schemars(with = "Threshold")]
         least: Ratio,
     },
     /// Gifts are matched by the square of the sum of their roots (quadratic funding); matches are scaled down to the budget.
@@ -127,7 +129,7 @@ impl Sharing {
                 .and("a request passes if its supporters can pay for it together out of their parts")
                 .and("the one that spreads its cost most thinly comes first; a tie goes to the older"),
             Sharing::BestScores { least } => Prose::of("a vote in favour scores a point, and an abstention half a point")
-                .and(format!("a request needs at least {} of the points that its ballots could give", exact_part(least)))
+                .and(format!("a request needs {} of the points that its ballots could give", at_least(least, exact_part)))
                 .and(first("those with the best average")),
             Sharing::Quadratic { gives } => matching(gives),
             Sharing::Pairwise { gives, bound } => matching(gives).and(format!(
@@ -259,9 +261,10 @@ impl Rule for Round {
         let by = match self.by {
             Sharing::Greedy => "the most approved first".to_owned(),
             Sharing::EqualShares => "everybody has an equal part of it".to_owned(),
-            Sharing::BestScores { least } => {
-                format!("the best scored first, and none with less than {} of the points", part(least))
-            }
+            Sharing::BestScores { least } => match least.strictly_above() {
+                Some(_) => format!("the best scored first, and only those with {} of the points", part(least)),
+                None => format!("the best scored first, and none with less than {} of the points", part(least)),
+            },
             Sharing::Quadratic { .. } | Sharing::Pairwise { .. } => "it is added to what they give themselves".to_owned(),
         };
         format!("{} share out {} every {}; {by}", article.who, (article.money)(self.budget), (article.time)(self.every))

@@ -3,7 +3,7 @@
 use super::{days, percent, with_defaults};
 use folkmoot_base::rules::weight::Basis;
 use folkmoot_base::units::Ratio;
-use folkmoot_base::written::{Length, NonNegative};
+use folkmoot_base::written::{Length, NonNegative, Threshold};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -21,9 +21,13 @@ pub struct ProtestFile {
     pub margin: NonNegative,
     /// Share of the weight from which on decisions wait, 0 to 1. Default: 1%.
     #[serde(default = "percent::<1>")]
+    #[serde(deserialize_with = "Threshold::read")]
+    #[schemars(with = "Threshold")]
     pub first_seal: Ratio,
     /// Share from which on those who protest leave in the end, above `first_seal`. Default: 10%.
     #[serde(default = "percent::<10>")]
+    #[serde(deserialize_with = "Threshold::read")]
+    #[schemars(with = "Threshold")]
     pub second_seal: Ratio,
     /// How long decisions wait at the first seal. Default: 5 days.
     #[serde(default = "days::<5>")]

@@ -7,7 +7,7 @@ use crate::scenario::{BodyKind, Budget, Distribution, Pays, archetype::Archetype
 use folkmoot_base::rules::Federation;
 use folkmoot_base::rules::election::Election;
 use folkmoot_base::units::{Ratio, Ticks};
-use folkmoot_base::written::{Length, NonNegative, Positive, Rate};
+use folkmoot_base::written::{Length, NonNegative, Positive, Rate, Threshold};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -55,7 +55,8 @@ pub struct Meetings<T = Ticks> {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub slots: Option<u32>,
     /// Share of the seats that must attend, 0 to 1; meeting it exactly is enough. Absent: none.
-    #[serde(skip_serializing_if = "Option::is_none")]
+    #[serde(default, deserialize_with = "Threshold::read", skip_serializing_if = "Option::is_none")]
+    #[schemars(with = "Option<Threshold>")]
     pub quorum: Option<Ratio>,
 }
 

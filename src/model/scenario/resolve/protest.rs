@@ -28,7 +28,7 @@ impl Resolver<'_, '_> {
             let hint = "give a `timelock` the key `held_by_protest = true`";
             self.warn("protest", "a protest holds nothing back", hint);
         }
-        let parts = |share: Ratio| share.floor_of(WHOLE);
+        let parts = |share: Ratio| share.floor_of(WHOLE) + u64::from(share.strictly_above().is_some());
         let mut ticks = |key: &str, length: Length| u64::from(self.clockwork.ticks(&format!("protest.{key}"), length).0);
         let config = Config {
             first_seal: parts(first),

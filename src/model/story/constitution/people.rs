@@ -4,7 +4,7 @@ use super::{Chapter, Clerk, units};
 use crate::scenario::{Distribution, Group, Meetings, Member};
 use crate::story::rules::{heads, so_many};
 use crate::story::words::list;
-use folkmoot_base::text::{Prose, counted, exact_part, is_plural};
+use folkmoot_base::text::{Prose, at_least, counted, exact_part, is_plural};
 use folkmoot_base::units::BodyId;
 
 /// Members of a group that the text names one by one; more are left to the register.
@@ -107,7 +107,7 @@ impl Clerk<'_> {
     }
 
     fn meetings(&self, meets: &Meetings, who: &str) -> Prose {
-        let quorum = |share| format!("it can decide only if at least {} of {who} are present", exact_part(share));
+        let quorum = |share| format!("it can decide only if {} of {who} are present", at_least(share, exact_part));
         let slots = |slots| format!("it takes up at most {}, the oldest first", counted(slots, "item"));
         Prose::of(format!("a meeting is held every {}", self.time(meets.every)))
             .and(meets.quorum.map_or_else(|| "it has no quorum".to_owned(), quorum))
