@@ -15,9 +15,12 @@ impl Resolver<'_, '_> {
             let message = format!("expected a first seal above 0 and below the second of {second}, found {first}");
             self.error("protest.first_seal", message);
         }
-        if protest.shortest.0 > protest.longest.0 {
-            let message = format!("expected at most the longest of {}, found {}", protest.longest, protest.shortest);
-            self.error("protest.shortest", message);
+        let waiting = ("protest.withdrawal.shortest", protest.withdrawal.shortest, protest.withdrawal.longest);
+        for (path, shortest, longest) in [("protest.shortest", protest.shortest, protest.longest), waiting] {
+            if shortest.0 > longest.0 {
+                let message = format!("expected at most the longest of {longest}, found {shortest}");
+                self.error_with(path, message, "lower `shortest`, or raise `longest`");
+            }
         }
         if self.file.exit.is_none() && self.complete {
             let hint = "say under `[exit]` what leavers may claim";
