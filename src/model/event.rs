@@ -19,6 +19,8 @@ pub enum Ballot {
     No,
     /// Took part without taking a side.
     Abstain,
+    /// Against, with a veto.
+    Veto,
 }
 
 /// How a proposal left its route for good.

@@ -70,11 +70,11 @@ pub fn passes(rule: &dyn Rule, electorate: Side, in_favour: Side) -> bool {
     final_word(rule, electorate, in_favour, electorate - in_favour) == Verdict::Pass
 }
 
-/// What a rule says when its time is over.
+/// Returns the verdict when the time is over. Where a vote has vetoes, every ballot against is one.
 fn final_word(rule: &dyn Rule, electorate: Side, yes: Side, against: Side) -> Verdict {
     let nobody = Side::default();
     let (no, objections) =
-        if matches!(rule.asks(), Asks::Objection | Asks::Consent) { (nobody, against) } else { (against, nobody) };
+        if matches!(rule.asks(), Asks::Objection | Asks::Consent) { (nobody, against) } else { (against, against) };
     rule.verdict(&Facts {
         elapsed: Ticks(u32::MAX),
         count: Count { yes, no, abstain: nobody },

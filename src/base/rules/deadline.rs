@@ -32,9 +32,9 @@ impl Early {
     /// Returns the verdict on a vote whose period is still running.
     ///
     /// Delegated votes count as not yet cast, because their owners may still vote. Quorum and majority are monotone in each side, so
-    /// a result is certain if it holds when the remaining members all stay silent, all vote yes, all vote no and all abstain.
+    /// a result is certain if it holds when the remaining members all stay silent, or all cast the same kind of ballot.
     pub(super) fn verdict(self, vote: &Vote, facts: &Facts) -> Verdict {
-        let count = facts.own_ballots.unwrap_or(facts.count);
+        let (count, vetoes) = facts.own_ballots.unwrap_or((facts.count, facts.objections));
         match self {
             Early::Never => Verdict::Open,
             Early::Super(share) => {
@@ -42,17 +42,17 @@ impl Early {
                 if enough && vote.carries(facts) == Some(true) { Verdict::Pass } else { Verdict::Open }
             }
             Early::Carried | Early::Decided => {
-                let result = |count| vote.result(&Facts { count, ..*facts });
-                let (now, cast, all) = (result(count), count.cast(), facts.electorate);
+                let result = |(count, objections)| vote.result(&Facts { count, objections, ..*facts });
+                let (now, cast, all) = (result((count, vetoes)), count.cast(), facts.electorate);
                 let may_end = now == Verdict::Pass || now == Verdict::Block && self == Early::Decided;
                 let weight = Weight(all.weight.0.saturating_sub(cast.weight.0));
                 let rest = Side { seats: all.seats.saturating_sub(cast.seats), weight };
                 let extremes = [
-                    Count { yes: count.yes + rest, ..count },
-                    Count { no: count.no + rest, ..count },
-                    Count { abstain: count.abstain + rest, ..count },
+                    (Count { yes: count.yes + rest, ..count }, vetoes),
+                    (Count { no: count.no + rest, ..count }, vetoes + rest),
+                    (Count { abstain: count.abstain + rest, ..count }, vetoes),
                 ];
-                if may_end && all.seats > 0 && extremes.into_iter().all(|count| result(count) == now) {
+                if may_end && all.seats > 0 && extremes.into_iter().all(|tally| result(tally) == now) {
                     now
                 } else {
                     Verdict::Open

@@ -98,7 +98,11 @@ impl Majority {
 
     /// Returns the share that it requires.
     pub(super) fn share(&self) -> Ratio {
-        self.bar(&Count::default(), Side::default()).share
+        match *self {
+            Majority::Half => Ratio::HALF,
+            Majority::Above(share) | Majority::AboveOfCast(share) | Majority::AboveOfAll(share) => share,
+            Majority::AtLeast(share) | Majority::AtLeastOfCast(share) | Majority::AtLeastOfAll(share) => share,
+        }
     }
 
     /// Returns the same kind of majority with another share.

@@ -11,6 +11,7 @@
 
 pub mod admission;
 pub mod choice;
+pub mod confirmation;
 pub mod consent;
 pub mod conviction;
 pub mod council;
@@ -37,6 +38,7 @@ mod rule;
 pub mod tally;
 pub mod timelock;
 pub mod turnout;
+pub mod veto;
 pub mod vote;
 pub mod weight;
 mod wide;
@@ -195,7 +197,7 @@ pub struct Facts<'a> {
     pub electorate: Side,
     /// Ballots so far.
     pub count: Count,
-    /// Objections that stand: unjudged ones only where nobody judges.
+    /// Objections that stand: unjudged ones only where nobody judges. In a vote, the ballots against that are vetoes.
     pub objections: Side,
     /// Objections whose grounds are still being judged.
     pub pending: Side,
@@ -209,8 +211,8 @@ pub struct Facts<'a> {
     pub memory: Memory,
     /// What it is like around the question.
     pub setting: Setting,
-    /// The ballots that members cast for their own seats, where `count` includes delegated votes; `None` where it has none.
-    pub own_ballots: Option<Count>,
+    /// `count` and `objections` without delegated votes; `None` where the rule has no delegation.
+    pub own_ballots: Option<(Count, Side)>,
 }
 
 impl Facts<'static> {

@@ -188,6 +188,11 @@ pub trait Rule {
         false
     }
 
+    /// Whether a ballot against can be a veto.
+    fn takes_vetoes(&self) -> bool {
+        false
+    }
+
     /// What it notes this evening. `None` where it has nothing to remember.
     fn remember(&self, _facts: &Facts) -> Option<Memory> {
         None

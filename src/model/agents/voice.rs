@@ -12,24 +12,25 @@ pub fn act(view: View, party: PartyId, matter: &Matter, crowd: &Crowd) -> Option
     if view.is_behind(party, matter) {
         return matches!(matter.asks, Asks::Ballot | Asks::Consent).then(|| Intent::Vote(party, matter.slot, Ballot::Yes, None));
     }
+    let strongest_no = if matter.may_veto { Ballot::Veto } else { Ballot::No };
     if view.is_against(party, matter) {
         return match matter.asks {
-            Asks::Ballot => Some(Intent::Vote(party, matter.slot, Ballot::No, None)),
+            Asks::Ballot => Some(Intent::Vote(party, matter.slot, strongest_no, None)),
             Asks::Objection | Asks::Consent => Some(Intent::Object(party, matter.slot, view.pretext(matter))),
             Asks::Choice(_) | Asks::Nothing => None,
         };
     }
     let opinion = Opinion::of(crowd, &view.sight(party, matter, crowd));
+    // Objecting has a social price: the party puts up with what is only a little bad, and with less of it the more there is to lose.
+    let objects = || opinion.total() < -view.theta(party) * matter.need;
     match matter.asks {
         Asks::Ballot => {
             let choice = ballot(opinion.total(), crowd.tolerance);
             let ground = (choice == Ballot::No).then(|| opinion.worst_ground());
+            let choice = if matter.may_veto && choice == Ballot::No && objects() { Ballot::Veto } else { choice };
             Some(Intent::Vote(party, matter.slot, choice, ground))
         }
-        // Objecting has a social price: the party puts up with what is only a little bad, and with less of it the more there is to lose.
-        Asks::Objection | Asks::Consent if opinion.total() < -view.theta(party) * matter.need => {
-            Some(Intent::Object(party, matter.slot, opinion.worst_ground()))
-        }
+        Asks::Objection | Asks::Consent if objects() => Some(Intent::Object(party, matter.slot, opinion.worst_ground())),
         Asks::Consent => Some(Intent::Vote(party, matter.slot, Ballot::Yes, None)),
         Asks::Nothing if opinion.total() < 0.0 => Some(Intent::Dread(party, matter.slot, -opinion.total())),
         Asks::Objection | Asks::Choice(_) | Asks::Nothing => None,

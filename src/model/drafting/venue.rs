@@ -120,6 +120,9 @@ impl<'s> Venue<'s> {
             };
             sides.into_iter().for_each(|side| side.add(weight));
         }
+        if self.stage().mechanism.takes_vetoes() {
+            facts.objections = facts.count.no;
+        }
         self.stage().mechanism.verdict(&Facts { groups: &groups, ..facts })
     }
 }

@@ -108,7 +108,7 @@ enum Stance {
 
 /// Whether an objection by will alone stands here.
 fn objects(stage: &Stage, act: Stance) -> bool {
-    let asked = matches!(stage.mechanism.asks(), Asks::Objection | Asks::Consent);
+    let asked = matches!(stage.mechanism.asks(), Asks::Objection | Asks::Consent) || stage.mechanism.takes_vetoes();
     act == Stance::Oppose && asked && stage.judge == Judge::Nobody
 }
 

@@ -5,7 +5,7 @@ use super::schema::{SCHEMA, ways};
 use serde_json::Value;
 
 /// Paths, where `*` stands for any name, and what may stand there.
-const EXAMPLES: [(&str, &str); 41] = [
+const EXAMPLES: [(&str, &str); 43] = [
     ("question", "\"Does a longer window protect us?\""),
     ("without", "\"decisions.operational.route.vote\""),
     ("horizon", "\"2 years\""),
@@ -33,6 +33,8 @@ const EXAMPLES: [(&str, &str); 41] = [
     ("decisions.*.route.*.vote.majority", "{ at_least = \"2/3\" }"),
     ("decisions.*.route.*.vote.quorum", "{ participation = \"50%\" }"),
     ("decisions.*.route.*.vote.early", "\"decided\""),
+    ("decisions.*.route.*.vote.veto", "{ above_of_cast = \"1/3\" }"),
+    ("decisions.*.route.*.vote.confirm", "\"2 days\""),
     ("decisions.*.route.*.vote.delegation", "{ hops = 1 }"),
     ("decisions.*.route.*.optimistic", "{ body = \"board\", window = \"3 days\", objections = { seats = 2 } }"),
     ("decisions.*.route.*.optimistic.window", "\"3 days\""),

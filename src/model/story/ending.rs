@@ -38,8 +38,8 @@ pub fn done(scenario: &Scenario, stage: &Stage, tally: &Tally) -> String {
         Asks::Consent => format!("{} took part, {}", of(tally.took_part), objections(tally, &mut weights)),
         Asks::Ballot => {
             let Count { yes, no, abstain } = tally.count;
-            let sides = [(yes, "for"), (no, "against"), (abstain, "abstained")];
-            let shown = sides.iter().filter(|(side, word)| side.seats > 0 || *word != "abstained");
+            let sides = [(yes, "for"), (no, "against"), (tally.standing, "of them with veto"), (abstain, "abstained")];
+            let shown = sides.iter().filter(|(side, word)| side.seats > 0 || ["for", "against"].contains(word));
             let said: Vec<String> =
                 shown.map(|(side, word)| format!("{} {word}{}", n(side.seats), weights.behind(*side))).collect();
             let comma = if weights.are_said() { "," } else { "" };
@@ -87,7 +87,11 @@ pub fn told(scenario: &Scenario, stage: &Stage, tally: &Tally, ending: Ending, n
     let facts = Facts { count: tally.count, usual_turnout: tally.usual_turnout.unwrap_or(all.usual_turnout), ..all };
     let gap = stage.mechanism.gap(&facts).filter(|_| ending == Ending::Lapse || ending == Ending::Block && as_many);
     let is_short = gap.is_some() && ending == Ending::Block;
-    let verdict = if is_short { "it falls short of its majority" } else { stage.mechanism.outcome(ending) };
+    let verdict = match ending {
+        _ if is_short => "it falls short of its majority",
+        Ending::Block if stage.mechanism.takes_vetoes() && stage.mechanism.gap(&facts).is_none() => "it is vetoed",
+        _ => stage.mechanism.outcome(ending),
+    };
     let lacking =
         gap.map_or_else(String::new, |gap| format!(": {}", WeightWords::of(scenario, stage, tally).lacking(&gap, tally)));
     format!("stage {} ends {time}: {}; {verdict}{lacking}", stage.name, done(scenario, stage, tally))

@@ -25,7 +25,7 @@ impl Deeds {
                 Event::Read(..) => self.read += 1,
                 Event::Voted(_, _, choice) => {
                     self.ballots += 1;
-                    self.against += u32::from(choice == Ballot::No);
+                    self.against += u32::from(matches!(choice, Ballot::No | Ballot::Veto));
                 }
                 Event::Chose(_) => self.ballots += 1,
                 Event::Objected(..) => self.objections += 1,
@@ -78,7 +78,9 @@ pub fn lines(scene: &Scene, party: PartyId, events: &[Event]) -> Vec<String> {
         }
     };
     say("reads", on(&|event| matches!(event, Event::Read(..))));
-    for (choice, verb) in [(Ballot::Yes, "is for"), (Ballot::No, "is against"), (Ballot::Abstain, "abstains on")] {
+    for (choice, verb) in
+        [(Ballot::Yes, "is for"), (Ballot::No, "is against"), (Ballot::Veto, "vetoes"), (Ballot::Abstain, "abstains on")]
+    {
         say(verb, on(&|event| matches!(event, Event::Voted(_, _, cast) if *cast == choice)));
     }
     for event in own() {

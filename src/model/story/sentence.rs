@@ -138,6 +138,7 @@ impl Scene<'_> {
             Ballot::Yes if rule.is_some_and(|rule| rule.asks() == Asks::Consent) => format!("consent{s}"),
             Ballot::Yes => format!("vote{s} in favour"),
             Ballot::No => format!("vote{s} against"),
+            Ballot::Veto => format!("vote{s} no with veto"),
             Ballot::Abstain => format!("abstain{s}"),
         }
     }

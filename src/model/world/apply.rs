@@ -76,7 +76,7 @@ impl World<'_> {
     fn vote(&mut self, party: PartyId, slot: Slot, choice: Ballot) {
         self.has_acted(party, slot);
         let standing = &mut self.standings[slot.idx()];
-        if self.now >= standing.sitting.only_no_from && choice != Ballot::No {
+        if self.now >= standing.sitting.only_no_from && !matches!(choice, Ballot::No | Ballot::Veto) {
             return;
         }
         standing.sitting.touched = true;
@@ -86,12 +86,17 @@ impl World<'_> {
             Act::Yes => count.yes.take(weight),
             Act::No => count.no.take(weight),
             Act::Abstain => count.abstain.take(weight),
+            Act::Veto => [&mut count.no, &mut sitting.objections].into_iter().for_each(|side| side.take(weight)),
             Act::None | Act::Judged | Act::Stands => {}
         }
         let (side, act) = match choice {
             Ballot::Yes => (&mut count.yes, Act::Yes),
             Ballot::No => (&mut count.no, Act::No),
             Ballot::Abstain => (&mut count.abstain, Act::Abstain),
+            Ballot::Veto => {
+                sitting.objections.add(weight);
+                (&mut count.no, Act::Veto)
+            }
         };
         side.add(weight);
         if std::mem::replace(&mut readers.act[p], act) != act {

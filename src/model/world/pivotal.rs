@@ -60,7 +60,7 @@ impl Counterfactual {
             let group = &mut self.groups[run as usize];
             match act {
                 Act::Yes => change(&mut group.approvals),
-                Act::No | Act::Abstain => change(&mut group.refusals),
+                Act::No | Act::Veto | Act::Abstain => change(&mut group.refusals),
                 Act::None | Act::Judged | Act::Stands => {}
             }
         }
@@ -69,6 +69,10 @@ impl Counterfactual {
             Act::Yes => change(&mut self.count.yes),
             Act::No => change(&mut self.count.no),
             Act::Abstain => change(&mut self.count.abstain),
+            Act::Veto => {
+                change(&mut self.count.no);
+                change(&mut self.objections);
+            }
             Act::Judged => change(&mut self.pending),
             Act::Stands => {
                 change(&mut self.objections);
@@ -125,6 +129,7 @@ impl Conduct {
 fn acts(stage: &Stage) -> &'static [Act] {
     match (stage.mechanism.asks(), stage.judge) {
         (Asks::Nothing | Asks::Choice(_), _) => &[],
+        (Asks::Ballot, _) if stage.mechanism.takes_vetoes() => &[Act::None, Act::Yes, Act::No, Act::Abstain, Act::Veto],
         (Asks::Ballot, _) => &[Act::None, Act::Yes, Act::No, Act::Abstain],
         (Asks::Consent, Judge::Nobody) => &[Act::None, Act::Yes, Act::Stands],
         (Asks::Consent, _) => &[Act::None, Act::Yes],
@@ -206,7 +211,7 @@ impl Frame<'_> {
         let mut facts = Facts {
             count: without.count,
             // With delegation no ballot counts as final here, so the stage is taken to its last day.
-            own_ballots: self.facts.own_ballots.map(|_| Count::default()),
+            own_ballots: self.facts.own_ballots.map(|_| Default::default()),
             objections: without.objections,
             pending: without.pending,
             groups: &without.groups,

@@ -96,11 +96,18 @@ pub(in crate::world) enum Act {
     Judged,
     /// Objected, and the objection stands.
     Stands,
+    /// Voted against, with a veto.
+    Veto,
 }
 
 impl Act {
     /// All of them, in the order in which they are written.
-    pub const ALL: [Act; 6] = [Act::None, Act::Yes, Act::No, Act::Abstain, Act::Judged, Act::Stands];
+    pub const ALL: [Act; 7] = [Act::None, Act::Yes, Act::No, Act::Abstain, Act::Judged, Act::Stands, Act::Veto];
+
+    /// Returns whether the act is a ballot.
+    pub fn is_ballot(self) -> bool {
+        matches!(self, Act::Yes | Act::No | Act::Abstain | Act::Veto)
+    }
 }
 
 /// The readers of one open proposal, by party.

@@ -81,7 +81,7 @@ impl World<'_> {
             for p in run.parties() {
                 match readers.act[p] {
                     Act::Yes => group.approvals.add(standing.sitting.weight[p]),
-                    Act::No | Act::Abstain => group.refusals.add(standing.sitting.weight[p]),
+                    Act::No | Act::Veto | Act::Abstain => group.refusals.add(standing.sitting.weight[p]),
                     Act::None | Act::Judged | Act::Stands => {}
                 }
             }
@@ -100,7 +100,7 @@ impl World<'_> {
         mandates.resize(standing.readers.act.len(), Mandate::default());
         let readers = &standing.readers;
         let sits = |p: usize| readers.marks[p].any(Marks::SEATED);
-        let votes = |p: usize| sits(p) && matches!(readers.act[p], Act::Yes | Act::No | Act::Abstain);
+        let votes = |p: usize| sits(p) && readers.act[p].is_ballot();
         // Whoever sat when the stage opened is counted, whatever an election has changed since.
         for party in seats.chairs(body).filter(|party| sits(party.idx())) {
             let p = party.idx();
@@ -114,18 +114,24 @@ impl World<'_> {
             }
         }
         let (mut count, mut own_ballots) = (Count::default(), Count::default());
+        let (mut vetoes, mut own_vetoes) = (Side::default(), Side::default());
         for p in (0..mandates.len()).filter(|p| votes(*p)) {
             let (side, own) = (&mut mandates[p].side, standing.sitting.weight[p]);
             side.weight = rule.carried(own, side.weight, standing.sitting.electorate.weight);
             let (choice, own_choice) = match readers.act[p] {
                 Act::Yes => (&mut count.yes, &mut own_ballots.yes),
-                Act::No => (&mut count.no, &mut own_ballots.no),
+                Act::No | Act::Veto => (&mut count.no, &mut own_ballots.no),
                 Act::None | Act::Abstain | Act::Judged | Act::Stands => (&mut count.abstain, &mut own_ballots.abstain),
             };
             *choice = *choice + *side;
             own_choice.add(own);
+            if readers.act[p] == Act::Veto {
+                vetoes = vetoes + *side;
+                own_vetoes.add(own);
+            }
         }
-        (standing.sitting.count, standing.sitting.own_ballots) = (count, Some(own_ballots));
+        (standing.sitting.count, standing.sitting.objections) = (count, vetoes);
+        standing.sitting.own_ballots = Some((own_ballots, own_vetoes));
         standing.sitting.mandates = mandates;
     }
 }

@@ -46,7 +46,7 @@ impl World<'_> {
                 slate.push(slot);
             }
             if mechanism.asks_again() {
-                let voted = |marks: Marks, act| marks.any(Marks::SEATED) && matches!(act, Act::Yes | Act::No | Act::Abstain);
+                let voted = |marks: Marks, act: Act| marks.any(Marks::SEATED) && act.is_ballot();
                 self.ask_those(slot, self.seats.row(row).body, voted);
             }
         }

@@ -37,6 +37,8 @@ pub(in crate::world) struct Sitting {
     pub for_hat: bool,
     /// Whether ballots are counted by group.
     pub by_group: bool,
+    /// Whether a ballot against can be a veto.
+    pub takes_vetoes: bool,
     /// Whether its round has chosen it; `None` before the round ends.
     pub chosen: Option<bool>,
     /// By party, what ballots say of it where it is compared with others; else empty.
@@ -53,8 +55,8 @@ pub(in crate::world) struct Sitting {
     pub took_part: u32,
     pub electorate: Side,
     pub count: Count,
-    /// `count` without delegated votes, where the rule has delegation.
-    pub own_ballots: Option<Count>,
+    /// `count` and `objections` without delegated votes, where the rule has delegation.
+    pub own_ballots: Option<(Count, Side)>,
     pub objections: Side,
     pub pending: Side,
     pub groups: Vec<GroupFacts>,
@@ -99,6 +101,7 @@ impl Sitting {
             touched: true,
             for_hat: matches!(mechanism, Mechanism::Hat(_)),
             by_group: mechanism.counts_groups(),
+            takes_vetoes: mechanism.takes_vetoes(),
             electorate: seats.row(row).electorate,
             ..self.emptied(seats.weights(Some(row)))
         };
@@ -120,7 +123,7 @@ impl Sitting {
     fn blank(weight: Arc<WeightTable>, run_of: Vec<u32>) -> Sitting {
         with_defaults!(Sitting {
             stage: StageId(0), closes: Tick::NEVER, latest: Tick::NEVER, only_no_from: Tick::NEVER, weight, run_of;
-            row, live, opened, stopped, touched, tabled, for_hat, by_group, chosen, ballots, claim, memory, accusers, took_part,
+            row, live, opened, stopped, touched, tabled, for_hat, by_group, takes_vetoes, chosen, ballots, claim, memory, accusers, took_part,
             electorate, count, own_ballots, objections, pending, groups, mandates, expected
         })
     }

@@ -39,6 +39,8 @@ pub struct Matter<'w> {
     pub slot: Slot,
     /// What members are asked about it.
     pub asks: Asks,
+    /// Whether the ballot offers "no with veto".
+    pub may_veto: bool,
     standing: &'w Standing,
     /// The course if it is carried out.
     ahead: Point,
@@ -102,6 +104,7 @@ impl<'w> View<'w> {
         Matter {
             slot,
             asks: self.world.stage(slot).mechanism.asks(),
+            may_veto: standing.sitting.takes_vetoes,
             standing,
             ahead: moved(compass.course(), &proposals.step[at]),
             risk: proposals.risk[at],

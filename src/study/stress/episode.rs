@@ -139,7 +139,7 @@ impl Episode {
             Event::Discovered(_) => _ = self.first_discovery.get_or_insert(now),
             Event::Warned(party, p)
             | Event::Objected(party, p, Ground::SelfDealing | Ground::OverBudget)
-            | Event::Voted(party, p, Ballot::No)
+            | Event::Voted(party, p, Ballot::No | Ballot::Veto)
                 if self.first_doubt.is_none() && is_dishonest(p) =>
             {
                 let GroupId(group) = world.parties().group()[party.idx()];

@@ -9,6 +9,7 @@ use crate::rules::fixture::{quiet, ratio};
 use crate::rules::majority::Majority;
 use crate::rules::optimistic::{Bites, GroupTier, Objections};
 use crate::rules::quorum::{Quorum, Rounding};
+use crate::rules::veto::Veto;
 use crate::rules::vote::Ballots;
 use crate::rules::{Council, Count, Facts, GroupFacts, Optimistic, Rule, Side, Verdict, Vote};
 use crate::units::{Ratio, Ticks, Weight};
@@ -20,9 +21,11 @@ enum Act {
     Yes,
     No,
     Abstain,
+    /// A no that is also a veto or an objection.
+    Veto,
 }
 
-const ACTS: [Act; 4] = [Act::Silent, Act::Yes, Act::No, Act::Abstain];
+const ACTS: [Act; 5] = [Act::Silent, Act::Yes, Act::No, Act::Abstain, Act::Veto];
 const VOTES: [u64; 3] = [3, 2, 2];
 const PERIOD: Ticks = Ticks(2);
 
@@ -37,31 +40,35 @@ fn seat(member: usize) -> Side {
     Side { seats: 1, weight: Weight(VOTES[member] * Weight::ONE.0) }
 }
 
-fn tally(acts: [Act; 3], delegation: Option<Passing>) -> Count {
-    let mut count = Count::default();
+fn tally(acts: [Act; 3], delegation: Option<Passing>) -> (Count, Side) {
+    let (mut count, mut vetoes) = (Count::default(), Side::default());
     for member in 0..acts.len() {
         let hops = delegation.map_or(Some(0), |rule| rule.hops);
         let Some((voter, hops)) = follow(member, hops, |at| DELEGATES[at], |at| acts[at] != Act::Silent) else { continue };
         let side = match acts[voter] {
             Act::Yes => &mut count.yes,
-            Act::No => &mut count.no,
+            Act::No | Act::Veto => &mut count.no,
             Act::Abstain | Act::Silent => &mut count.abstain,
         };
-        side.add(delegation.unwrap_or_default().passed_on(seat(member).weight, hops));
+        let weight = delegation.unwrap_or_default().passed_on(seat(member).weight, hops);
+        side.add(weight);
+        if acts[voter] == Act::Veto {
+            vetoes.add(weight);
+        }
     }
-    count
+    (count, vetoes)
 }
 
-/// Every member is a group of one, and a no is also an objection.
+/// Every member is a group of one.
 fn verdict(rule: &dyn Rule, acts: [Act; 3], elapsed: Ticks) -> Verdict {
     let group = |member: usize| {
         let side_if = |wanted: &[Act]| if wanted.contains(&acts[member]) { seat(member) } else { Side::default() };
-        let (objections, approvals, refusals) = (side_if(&[Act::No]), side_if(&[Act::Yes]), side_if(&[Act::No, Act::Abstain]));
+        let (objections, approvals, refusals) = (side_if(&[Act::Veto]), side_if(&[Act::Yes]), side_if(&ACTS[2..]));
         GroupFacts { electorate: seat(member), objections, approvals, refusals }
     };
-    let (count, own_ballots) = (tally(acts, rule.delegation()), rule.delegation().map(|_| tally(acts, None)));
+    let ((count, objections), own_ballots) = (tally(acts, rule.delegation()), rule.delegation().map(|_| tally(acts, None)));
     let (groups, all) = ([0, 1, 2].map(group), seat(0) + seat(1) + seat(2));
-    rule.verdict(&Facts { elapsed, count, own_ballots, objections: count.no, groups: &groups, ..quiet(all) })
+    rule.verdict(&Facts { elapsed, count, own_ballots, objections, groups: &groups, ..quiet(all) })
 }
 
 /// Checks the property, and returns the number of states in which the rule has an early verdict.
@@ -93,6 +100,7 @@ fn no_member_can_turn_a_vote_that_ends_early() {
     let quorums = [
         Quorum::None,
         Quorum::Participation(half),
+        Quorum::Participation(ratio(4, 7).strict().expect("it is below 1")),
         Quorum::For(third),
         Quorum::ForAndAbstain(half),
         Quorum::ForAndAgainst(half),
@@ -120,6 +128,7 @@ fn no_member_can_turn_a_vote_that_ends_early() {
     let rules = with(rules, &[Rounding::Exact, Rounding::Floor, Rounding::Ceil], |rule, rounding| rule.rounding = rounding);
     let rules = with(rules, &majorities, |rule, majority| rule.majority = majority);
     let rules = with(rules, &[None, Some(half)], |rule, approval| rule.approval = approval);
+    let rules = with(rules, &[None, Some(Veto::AboveOfCast(third))], |rule, veto| rule.veto = veto);
     let rules = with(rules, &[Ballots::Keep, Ballots::Replace], |rule, ballots| rule.ballots = ballots);
     let rules = with(rules, &delegations, |rule, delegation| rule.delegation = delegation);
     assert!(rules.iter().map(check).sum::<usize>() > rules.len());
@@ -130,7 +139,7 @@ fn a_super_quorum_above_one_half_cannot_be_turned_either() {
     let rule = Vote { early: Early::Super(ratio(4, 7)), ..Vote::plain(Some(PERIOD), Quorum::None, Majority::Half) };
     let rules = with(vec![rule], &[None, Some(Passing::default())], |rule, delegation| rule.delegation = delegation);
     let rules = with(rules, &[Ballots::Keep, Ballots::Replace], |rule, ballots| rule.ballots = ballots);
-    assert_eq!(rules.iter().map(check).collect::<Vec<_>>(), [10, 0, 10, 0]);
+    assert_eq!(rules.iter().map(check).collect::<Vec<_>>(), [13, 0, 13, 0]);
 }
 
 #[test]

@@ -6,16 +6,20 @@
 //!                              flips here: only noes for longer objection_only
 //! ```
 
+mod text;
+
+use super::confirmation::{self, Confirmation, Falling};
 use super::deadline::{Early, Late};
 use super::defect::{Defect, Flaw, QuorumCheck, share_below};
 use super::delegation::liquid::Passing;
 use super::majority::Majority;
 use super::quorum::{Gap, PERVERSE, Quorum, QuorumBase, Rounding};
+use super::veto::Veto;
 use super::weight::{Basis, Curve};
 use super::{
     Article, Count, Draft, Electors, Enough, Facts, Memory, Opening, Play, Resolve, Rule, Side, Tempo, Verdict, Weighting,
 };
-use crate::text::{Prose, at_least, exact_part, part};
+use crate::text::Prose;
 use crate::units::{Ratio, Ticks, Weight};
 use crate::written::{Length, Threshold};
 use schemars::JsonSchema;
@@ -77,6 +81,17 @@ pub struct Vote<T: Default + PartialEq = Ticks> {
     /// How those are represented who trust somebody and do not vote themselves. Absent: they are not.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub delegation: Option<Passing>,
+    /// Adds the ballot "no with veto", and says how many of them defeat a proposal (Cosmos). A member vetoes what it would object to:
+    /// see its `theta`. Absent: there is no such ballot.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub veto: Option<Veto>,
+    /// A confirmation period: it passes once quorum and majority have held this long without a break, which can be before or after its
+    /// period ends (OpenGov). Absent: none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub confirm: Option<T>,
+    /// Thresholds that start higher and fall over time (OpenGov); needs `confirm`. Absent: they are constant.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub falling: Option<Falling<T>>,
 }
 
 /// Whether something is its default, and not written out.
@@ -96,8 +111,9 @@ impl Resolve for Vote {
     }
 
     fn resolve(written: &Vote<Length>, draft: &mut dyn Draft) -> Vote {
-        let Vote { body, period, weight, curve, cap, quorum, rounding, majority, approval, early, late, ballots, delegation } =
-            written.clone();
+        let Vote {
+            period, weight, curve, cap, quorum, rounding, majority, approval, early, late, ballots, delegation, veto, ..
+        } = *written;
         if let Some(period) = period {
             draft.above_zero("period", period);
         }
@@ -117,8 +133,12 @@ impl Resolve for Vote {
             draft.at_least_one("delegation.hops", "hand", hops);
         }
         let late = late.resolved(period, quorum, draft);
-        let period = period.map(|period| draft.ticks("period", period));
-        Vote { body, period, weight, curve, cap, quorum, rounding, majority, approval, early, late, ballots, delegation }
+        let (confirm, falling) = confirmation::resolve(written, draft);
+        let plain = Vote {
+            body: written.body.clone(),
+            ..Vote::plain(period.map(|period| draft.ticks("period", period)), quorum, majority)
+        };
+        Vote { weight, curve, cap, rounding, approval, early, late, ballots, delegation, veto, confirm, falling, ..plain }
     }
 }
 
@@ -127,8 +147,25 @@ impl Vote {
     pub fn plain(period: Option<Ticks>, quorum: Quorum, majority: Majority) -> Vote {
         let (body, weight, curve, rounding) = (String::new(), Basis::PerSeat, Curve::Linear, Rounding::Exact);
         let (early, late, ballots) = (Early::Never, Late::Never, Ballots::Keep);
-        let (cap, approval, delegation) = (None, None, None);
-        Vote { body, period, weight, curve, cap, quorum, rounding, majority, approval, early, late, ballots, delegation }
+        let (cap, approval, delegation, veto, confirm, falling) = (None, None, None, None, None, None);
+        Vote {
+            body,
+            period,
+            weight,
+            curve,
+            cap,
+            quorum,
+            rounding,
+            majority,
+            approval,
+            early,
+            late,
+            ballots,
+            delegation,
+            veto,
+            confirm,
+            falling,
+        }
     }
 
     /// Returns `early`, unless replaceable ballots keep it from ever applying.
@@ -142,10 +179,15 @@ impl Vote {
 
     /// Returns the verdict if the vote ended now.
     pub(super) fn result(&self, facts: &Facts) -> Verdict {
-        if !self.has_quorum(facts) {
+        self.result_under(self.quorum, self.majority, facts)
+    }
+
+    /// Returns the verdict if the vote ended now, with this quorum and majority in place of its own.
+    pub(super) fn result_under(&self, quorum: Quorum, majority: Majority, facts: &Facts) -> Verdict {
+        if !quorum.is_met(self.rounding, facts) {
             return Verdict::Lapse;
         }
-        match self.carries(facts) {
+        match self.carries_under(majority, facts) {
             Some(true) => Verdict::Pass,
             Some(false) => Verdict::Block,
             None => Verdict::Lapse,
@@ -153,26 +195,16 @@ impl Vote {
     }
 
     pub(super) fn carries(&self, facts: &Facts) -> Option<bool> {
-        self.majority.carries(&facts.count, facts.electorate.weight).map(|carries| carries && self.is_approved(facts))
+        self.carries_under(self.majority, facts)
+    }
+
+    fn carries_under(&self, majority: Majority, facts: &Facts) -> Option<bool> {
+        let is_vetoed = self.veto.is_some_and(|veto| veto.is_met(facts));
+        majority.carries(&facts.count, facts.electorate.weight).map(|carries| carries && self.is_approved(facts) && !is_vetoed)
     }
 
     fn is_approved(&self, facts: &Facts) -> bool {
         self.approval.is_none_or(|share| facts.count.yes.weight.0 >= share.ceil_of(facts.electorate.weight.0))
-    }
-
-    /// The majority, where it is not that of more yes than no, the quorum, and what it takes besides.
-    fn needs(&self, article: &Article) -> String {
-        let majority = self.majority.told();
-        let quorum = self.quorum.told(majority.is_none(), article.votes);
-        let approval = self.approval.map(|share| format!("{} of all must say yes", at_least(share, part)));
-        let needs: Vec<String> = majority.into_iter().chain(quorum).chain(approval).collect();
-        let needs = if needs.is_empty() { String::new() } else { format!("; {}", needs.join(" and ")) };
-        // A vote that is over sooner, or later, changes how long people wait.
-        let early = self.effective_early().told();
-        let late = if self.late == Late::Never { "" } else { "; it may last longer" };
-        let silent = if self.delegation.is_some() { "; delegates vote for the silent" } else { "" };
-        let again = if self.ballots == Ballots::Replace { "; ballots may be changed until then" } else { "" };
-        format!("{needs}{early}{late}{again}{silent}")
     }
 }
 
@@ -183,6 +215,9 @@ impl Rule for Vote {
     /// Then a missed quorum lapses and the majority passes or blocks. Where nobody took a side, more yes than no is false
     /// and blocks; a share of nothing is undefined, so `AtLeast` lapses rather than pass unseen.
     fn verdict(&self, facts: &Facts) -> Verdict {
+        if let Some(confirmation) = Confirmation::of(self).filter(|_| !facts.tabled) {
+            return confirmation.verdict(facts);
+        }
         let over = facts.tabled || self.wakes_after(facts.memory).is_some_and(|period| facts.elapsed >= period);
         if over { self.result(facts) } else { self.effective_early().verdict(self, facts) }
     }
@@ -192,6 +227,9 @@ impl Rule for Vote {
     /// # Source
     /// OpenZeppelin/openzeppelin-contracts @fddac901, `GovernorPreventLateQuorum.sol`.
     fn wakes_after(&self, memory: Memory) -> Option<Ticks> {
+        if let Some(confirmation) = Confirmation::of(self) {
+            return Some(confirmation.ends(memory));
+        }
         let period = self.period?;
         Some(match (self.late, memory.since) {
             (Late::Never, _) | (_, None) => period,
@@ -204,7 +242,7 @@ impl Rule for Vote {
     /// The longest it can last.
     fn longest_clock(&self) -> Option<Ticks> {
         self.period.map(|period| match self.late {
-            Late::Never => period,
+            Late::Never => period + self.confirm.unwrap_or_default(),
             Late::QuorumExtends(extra) | Late::ObjectionOnly { lasts: extra, .. } => period + extra,
         })
     }
@@ -215,7 +253,7 @@ impl Rule for Vote {
         let before = facts.memory;
         let now = Some(facts.elapsed);
         match self.late {
-            Late::Never => None,
+            Late::Never => Confirmation::of(self).map(|confirmation| confirmation.remember(facts)),
             Late::QuorumExtends(_) => {
                 let held = self.has_quorum(facts);
                 Some(Memory { held, since: before.since.or(if held { now } else { None }), ..before })
@@ -287,7 +325,7 @@ impl Rule for Vote {
     }
 
     fn tells_who_turned_it(&self) -> bool {
-        self.effective_early() == Early::Never
+        self.effective_early() == Early::Never && self.confirm.is_none()
     }
 
     fn needs_meeting(&self) -> bool {
@@ -296,6 +334,10 @@ impl Rule for Vote {
 
     fn asks_again(&self) -> bool {
         self.ballots == Ballots::Replace
+    }
+
+    fn takes_vetoes(&self) -> bool {
+        self.veto.is_some()
     }
 
     fn delegation(&self) -> Option<Passing> {
@@ -307,34 +349,18 @@ impl Rule for Vote {
     }
 
     fn article(&self, article: &Article) -> String {
-        let period = self.period.map_or_else(|| article.meeting.to_owned(), |period| format!(" for {}", (article.time)(period)));
-        format!("{} vote{}{period}{}", article.who, article.on, self.needs(article))
+        text::article(self, article)
     }
 
     fn provisions(&self, article: &Article) -> Prose {
-        let Article { what, who, meeting, time, .. } = article;
-        let within = if meeting.is_empty() { "for" } else { "within" };
-        let period = self.period.map_or_else(String::new, |period| format!(" {within} {}", time(period)));
-        Prose::of(format!("{what} goes to a vote of {who}{meeting}{period}"))
-            .then(self.majority.provisions())
-            .and_any(
-                self.approval.map(|share| format!("besides, {} of all votes must be in favour", at_least(share, exact_part))),
-            )
-            // How many must come to a meeting is its body's to say.
-            .then(
-                (meeting.is_empty() || self.quorum != Quorum::None).then(|| self.quorum.provisions(self.rounding, article.votes)),
-            )
-            .and_any(self.effective_early().provision())
-            .and_any(self.late.provision(time))
-            .and_if(self.asks_again(), "a ballot may be changed until the vote ends")
-            .then(self.delegation.map(|passing| passing.provisions()))
-            .and_if(self.delegation.is_some() && self.effective_early() != Early::Never, "delegated votes end no vote early")
+        text::provisions(self, article)
     }
 
     fn tempo(&self, at_meeting: bool) -> Tempo {
         let early = self.effective_early();
         let is_early = [early != Early::Never, early == Early::Decided, false];
-        let soonest = is_early.map(|is_early| if is_early || at_meeting { Tempo::AT_ONCE } else { self.period });
+        let mut soonest = is_early.map(|is_early| if is_early || at_meeting { Tempo::AT_ONCE } else { self.period });
+        soonest[0] = self.confirm.map(|confirm| confirm + Ticks(1)).or(soonest[0]);
         Tempo { soonest, ..Tempo::of_members(at_meeting, self.longest_clock()) }
     }
 
@@ -370,17 +396,25 @@ impl Rule for Vote {
         };
         let early = if let Early::Super(share) = self.early { Some((share, Enough::AtLeast)) } else { None };
         let approval = self.approval.map(|share| (share, Enough::AtLeast));
-        let all = [("quorum", quorum), ("majority", majority), ("approval", approval), ("early", early)];
+        let all = [
+            ("quorum", quorum),
+            ("majority", majority),
+            ("approval", approval),
+            ("early", early),
+            ("veto", self.veto.map(Veto::share)),
+        ];
         all.into_iter().filter_map(|(key, share)| share.map(|(share, reach)| (key, share, reach))).collect()
     }
 
     fn remarks(&self) -> Vec<&'static str> {
-        match (self.quorum, self.quorum.counted()) {
-            (Quorum::None, _) => Vec::new(),
-            (Quorum::FollowsTurnout { .. }, _) => vec!["its quorum stands as after a usual turnout of one half"],
-            (_, QuorumBase::Cast | QuorumBase::YesAndNo) => vec!["everybody votes, so that its quorum is no hurdle"],
-            (_, QuorumBase::Yes | QuorumBase::YesAndAbstain | QuorumBase::No) => vec!["its quorum is part of what carries"],
-        }
+        let quorum = match (self.quorum, self.quorum.counted()) {
+            (Quorum::None, _) => None,
+            (Quorum::FollowsTurnout { .. }, _) => Some("its quorum stands as after a usual turnout of one half"),
+            (_, QuorumBase::Cast | QuorumBase::YesAndNo) => Some("everybody votes, so that its quorum is no hurdle"),
+            (_, QuorumBase::Yes | QuorumBase::YesAndAbstain | QuorumBase::No) => Some("its quorum is part of what carries"),
+        };
+        let veto = self.veto.map(|_| "every vote against is a veto");
+        [quorum, veto, self.falling.map(|_| "its thresholds are at their final level")].into_iter().flatten().collect()
     }
 
     /// What keeps the ballots from carrying, first the quorum; `None` if nothing does.

@@ -91,6 +91,10 @@ impl Resolver<'_, '_> {
                 "take `judging` out",
             );
         }
+        if stage.at == Some(AtFile::Meeting) && stage.vote.as_ref().is_some_and(|vote| vote.confirm.is_some()) {
+            let message = "a meeting settles a vote at once, so it cannot have a confirmation period";
+            self.error_with(&format!("{path}.at"), message, "remove `at`, or remove `confirm`");
+        }
         let any_number = "leave `at_a_time` out for any number";
         self.at_least_one(&format!("{path}.at_a_time"), "at a time", stage.at_a_time, any_number);
         Stage {

@@ -1,0 +1,52 @@
+//! A vote in words.
+
+use super::{Ballots, Vote};
+use crate::rules::confirmation::Confirmation;
+use crate::rules::deadline::{Early, Late};
+use crate::rules::quorum::Quorum;
+use crate::rules::veto::Veto;
+use crate::rules::{Article, Rule};
+use crate::text::{Prose, at_least, exact_part, part};
+
+/// Describes the vote in one sentence.
+pub fn article(vote: &Vote, article: &Article) -> String {
+    let period = vote.period.map_or_else(|| article.meeting.to_owned(), |period| format!(" for {}", (article.time)(period)));
+    format!("{} vote{}{period}{}", article.who, article.on, needs(vote, article))
+}
+
+/// Describes every setting of the vote.
+pub fn provisions(vote: &Vote, article: &Article) -> Prose {
+    let Article { what, who, meeting, time, .. } = article;
+    let within = if meeting.is_empty() { "for" } else { "within" };
+    let period = vote.period.map_or_else(String::new, |period| format!(" {within} {}", time(period)));
+    Prose::of(format!("{what} goes to a vote of {who}{meeting}{period}"))
+        .then(vote.majority.provisions())
+        .and_any(vote.approval.map(|share| format!("besides, {} of all votes must be in favour", at_least(share, exact_part))))
+        // How many must come to a meeting is its body's to say.
+        .then((meeting.is_empty() || vote.quorum != Quorum::None).then(|| vote.quorum.provisions(vote.rounding, article.votes)))
+        .and_any(vote.veto.map(Veto::provision))
+        .then(Confirmation::of(vote).map(|confirmation| confirmation.provisions(time)))
+        .and_any(vote.effective_early().provision())
+        .and_any(vote.late.provision(time))
+        .and_if(vote.asks_again(), "a ballot may be changed until the vote ends")
+        .then(vote.delegation.map(|passing| passing.provisions()))
+        .and_if(vote.delegation.is_some() && vote.effective_early() != Early::Never, "delegated votes end no vote early")
+}
+
+/// The majority, where it is not that of more yes than no, the quorum, and what it takes besides.
+fn needs(vote: &Vote, article: &Article) -> String {
+    let majority = vote.majority.told();
+    let quorum = vote.quorum.told(majority.is_none(), article.votes);
+    let approval = vote.approval.map(|share| format!("{} of all must say yes", at_least(share, part)));
+    let needs: Vec<String> = majority.into_iter().chain(quorum).chain(approval).collect();
+    let needs = if needs.is_empty() { String::new() } else { format!("; {}", needs.join(" and ")) };
+    // A vote that is over sooner, or later, changes how long people wait.
+    let early = vote.effective_early().told();
+    let late = if vote.late == Late::Never { "" } else { "; it may last longer" };
+    let silent = if vote.delegation.is_some() { "; delegates vote for the silent" } else { "" };
+    let again = if vote.ballots == Ballots::Replace { "; ballots may be changed until then" } else { "" };
+    let veto = vote.veto.map_or_else(String::new, |veto| format!("; {} of the ballots can veto it", veto.threshold()));
+    let falling = if vote.falling.is_some() { "; the thresholds start higher" } else { "" };
+    let confirm = vote.confirm.map_or_else(String::new, |time| format!("; it passes after leading for {}", (article.time)(time)));
+    format!("{needs}{veto}{falling}{confirm}{early}{late}{again}{silent}")
+}
