@@ -17,6 +17,7 @@ use crate::error::{Error, refusal};
 use crate::runs::seal;
 use std::fs::{self, File, OpenOptions, TryLockError};
 use std::io::{self, ErrorKind, Read, Seek, Write};
+use std::panic::AssertUnwindSafe;
 use std::path::{Path, PathBuf};
 use std::sync::mpsc::{self, RecvTimeoutError, Sender};
 use std::thread::{self, JoinHandle};
@@ -41,7 +42,7 @@ pub struct Lock {
     path: PathBuf,
     file: File,
     /// The thread that renews a lease; dropping the sender stops it.
-    renewal: Option<(Sender<()>, JoinHandle<()>)>,
+    renewal: AssertUnwindSafe<Option<(Sender<()>, JoinHandle<()>)>>,
 }
 
 /// The outcome of one attempt.
@@ -138,9 +139,9 @@ fn attempt(path: &Path, method: Method) -> Result<Attempt, Error> {
     }
     let holder = Holder::this_process(!has_flock);
     let written = file.set_len(0).and_then(|()| write(&mut file, &holder));
-    let mut lock = Lock { path: path.to_owned(), file, renewal: None };
+    let mut lock = Lock { path: path.to_owned(), file, renewal: AssertUnwindSafe(None) };
     if !has_flock {
-        lock.renewal = Some(written.and_then(|()| renew(&lock.file, holder)).map_err(Error::io("write", path))?);
+        *lock.renewal = Some(written.and_then(|()| renew(&lock.file, holder)).map_err(Error::io("write", path))?);
     }
     Ok(Attempt::Taken(lock))
 }
