@@ -1,9 +1,10 @@
 //! What is compared: files, or versions of one file.
 
-use super::Failure;
 use super::figures::once;
 use super::line::Line;
 use super::scenario::{self, Edit};
+use super::{Failure, talk};
+use crate::folder::Manifest;
 use crate::plan::called;
 use crate::scenario::{Parameter, Scenario};
 use crate::text::{capital, count};
@@ -118,6 +119,14 @@ impl Variant {
 /// Fewer than two, and what is wrong with a scenario.
 pub fn all(files: &Files, sets: &[Edit], mut seed: Option<u64>) -> Result<Vec<Variant>, Failure> {
     let names = names(files, sets)?;
+    for folder in files.scenarios.iter().filter(|path| path.is_dir()) {
+        if let Some(manifest) = Manifest::read(folder).ok().flatten().filter(|manifest| !manifest.is_current_model()) {
+            let (folder, model) = (folder.display(), manifest.describe_model());
+            talk::say(&format!(
+                "note: {folder} holds results of {model}; its scenario is simulated again with the current model"
+            ));
+        }
+    }
     let mut variants: Vec<Variant> = Vec::new();
     for (at, (label, path, edits)) in names.into_iter().enumerate() {
         let scenario = scenario::load(&path, &scenario::with_seed(&edits, seed))?;

@@ -224,7 +224,10 @@ fn json_has_the_shape_that_the_help_promises() {
     let place = swept();
     let found = object(&place, &["swept"]);
     let keys = |value: &Value| value.as_object().map(|of| of.keys().cloned().collect::<Vec<String>>()).unwrap_or_default();
-    assert_eq!(keys(&found), ["baseline", "name", "runs", "runs_failed", "settings", "warnings", "worlds", "zone"]);
+    assert_eq!(
+        keys(&found),
+        ["baseline", "model_version", "name", "runs", "runs_failed", "settings", "warnings", "worlds", "zone"]
+    );
     let metric = &found["settings"][3]["metrics"]["harm_passed_share"];
     let numbers = ["difference", "high", "low", "mean", "method", "n", "near", "q05", "q25", "q50", "q75", "q95", "regret"];
     assert_eq!(keys(metric), [&numbers[..], &["runs", "runs_with_value", "sd", "standing", "worst"]].concat());

@@ -35,13 +35,15 @@ pub fn of(
     });
     let worlds = if settings.n_worlds > 1 { format!(" in {} worlds", settings.n_worlds) } else { String::new() };
     let seed = tables.about.seed.map_or_else(String::new, |seed| format!(", seed {seed}"));
+    let other_model = tables.about.model_version.as_ref().filter(|version| *version != crate::runs::MODEL_VERSION);
+    let model = other_model.map_or_else(String::new, |version| format!(", model version {version}"));
     let failed = if tables.failed > 0 { format!(", {} more failed", tables.failed) } else { String::new() };
     let beside = behind(", ", &settings.beside());
     Ok(Survey {
         head: Head {
             name: tables.about.name.clone(),
             question: tables.about.question.clone(),
-            basis: format!("{} runs{worlds}{beside}{failed}{seed}.", tables.n_rows()),
+            basis: format!("{} runs{worlds}{beside}{failed}{seed}{model}.", tables.n_rows()),
             command,
         },
         over: settings.over,

@@ -22,6 +22,7 @@ pub fn of(report: &Report) -> Value {
     let warning = |answer: &&Answer| words::found(report, answer, warning);
     json!({
         "name": tables.about.name,
+        "model_version": tables.about.model_version,
         "runs": tables.n_rows(),
         "runs_failed": tables.failed,
         "worlds": settings.n_worlds,

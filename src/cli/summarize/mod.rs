@@ -47,7 +47,8 @@ Writes settings.csv and contrasts.csv (every metric) into DIR where they are not
 where rows came without it; --force writes them again.
 
 With --json one object:
-  {name, runs, runs_failed, worlds, baseline, zone, warnings: [text], settings: [{axes: {path: cell},
+  {name, model_version, runs, runs_failed, worlds, baseline, zone, warnings: [text],
+   settings: [{axes: {path: cell},
    metrics: {id: {runs, runs_with_value, n, mean, sd, low, high, method, q05, q25, q50, q75, q95, standing,
    near, worst, regret, difference: {n, mean, low, high, variance_ratio, p, p_holm}}}}]},
    `n` counting runs or worlds with a value, `difference` being null at the baseline;

@@ -268,7 +268,7 @@ fn refuse_used(path: &Path, manifest: &Manifest) -> Error {
             path,
             found,
             "a new or empty folder",
-            "this build simulates a different model; `--out DIR` writes elsewhere",
+            "`--out DIR` writes elsewhere; this build cannot reproduce these results",
         );
     }
     let hint = "`--resume` goes on with them, `--force` replaces them, `--out DIR` writes elsewhere";

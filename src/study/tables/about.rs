@@ -26,6 +26,8 @@ pub struct About {
     pub lists_levers: bool,
     /// Tables that are not as they were written.
     pub changed: Vec<&'static str>,
+    /// The model that produced the rows; see [`Manifest::model_label`].
+    pub model_version: Option<String>,
 }
 
 impl About {
@@ -54,6 +56,7 @@ impl About {
             lists_worlds: lists("worlds"),
             lists_levers: lists("levers"),
             changed: Vec::new(),
+            model_version: manifest.map(Manifest::model_label),
         }
     }
 }
