@@ -155,6 +155,16 @@ fn a_square_root_keeps_the_richest_from_deciding_alone() {
 }
 
 #[test]
+fn a_large_minority_stops_with_vetoes_what_it_cannot_vote_down() {
+    shows("no_with_veto", (&format!("{VOTE}.veto.above_of_cast"), "99%"), |seen| seen.passes() < 0.93);
+}
+
+#[test]
+fn falling_thresholds_pass_clear_cases_after_their_confirmation() {
+    shows("confirmation_period", (&format!("{VOTE}.confirm"), "20 days"), |seen| seen.delay() < 23.0 && seen.passes() > 0.3);
+}
+
+#[test]
 fn a_mixture_takes_company() {
     shows("mixed_weight", (&format!("{VOTE}.weight"), "contribution"), |seen| seen.executed < 0.5 && seen.decided > 100.0);
     let seen = run("mixed_weight", &[], 1);

@@ -304,7 +304,7 @@ fn route(c: &mut Choices, text: &mut String, kind: &str, cast: &Cast, with_cell:
         *text += &c.maybe(0.1, |c| format!("one_per = \"{} days\"", c.between(1, 20)));
         if !timelock {
             *text += &c.maybe(0.3, |_| "recuse = \"proposer\"".into());
-            if meets {
+            if meets && !text.rsplit("[[").next().is_some_and(|stage| stage.contains("confirm")) {
                 *text += &c.maybe(0.3, |_| "at = \"meeting\"".into());
             }
         }
@@ -480,7 +480,13 @@ fn judge(c: &mut Choices, cast: &Cast) -> String {
 
 /// What a vote may say besides.
 fn besides(c: &mut Choices, period: &str, quorum: &str) -> String {
-    let mut besides = String::new();
+    if c.chance(0.1) && !period.is_empty() {
+        return format!(", confirm = \"{} days\"", c.between(1, 3));
+    }
+    let mut besides = c.pick(&["", "", "", ", veto = { above_of_cast = \"1/3\" }"]).to_owned();
+    if c.chance(0.2) && !period.is_empty() {
+        besides += ", ballots = \"replace\"";
+    }
     if c.chance(0.3) {
         let early = c.pick(&["\"carried\"", "\"decided\"", "{ super = 0.4 }"]);
         write!(besides, ", early = {early}").expect("strings do not fail");
@@ -511,8 +517,9 @@ const WEIGHTS: [&str; 6] = [
     "{ mixed = { per_seat = 0.5, tokens = 0.25, reputation = 0.25 } }",
 ];
 
-const QUORUMS: [&str; 11] = [
+const QUORUMS: [&str; 12] = [
     "\"none\"",
+    "{ participation = \"> 50%\" }",
     "{ participation = \"50%\" }",
     "{ for = 0.01 }",
     "{ for_and_abstain = \"1/3\" }",

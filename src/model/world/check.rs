@@ -2,6 +2,7 @@
 
 use super::World;
 use super::teams::{MOTIVATION, Team};
+use folkmoot_base::rules::Side;
 
 /// An invariant that does not hold.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -48,7 +49,9 @@ impl World<'_> {
         }
         for slot in self.docket.open() {
             let standing = &self.standings[slot.idx()];
-            let acted = standing.sitting.count.cast() + standing.sitting.objections + standing.sitting.pending;
+            // Vetoes are among the ballots against.
+            let objections = if standing.sitting.takes_vetoes { Side::default() } else { standing.sitting.objections };
+            let acted = standing.sitting.count.cast() + objections + standing.sitting.pending;
             let entitled = standing.sitting.electorate;
             if standing.sitting.live && (acted.seats > entitled.seats || acted.weight > entitled.weight) {
                 return Err(Breach::Electorate);
