@@ -4,7 +4,7 @@ use super::figures::count;
 use super::{Failure, Output, talk};
 use crate::experiment::counterfactual;
 use crate::rules::Flaw;
-use crate::scenario::{Problem, Problems, Scenario, in_bytes, json_schema};
+use crate::scenario::{Problem, Problems, Scenario, Severity, in_bytes, json_schema};
 use serde_json::{Value, json};
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -58,7 +58,7 @@ pub struct Args {
     /// Print the JSON Schema of scenario files
     #[arg(long, conflicts_with_all = ["scenario", "resolved"])]
     schema: bool,
-    /// Print one JSON object: {name, warnings, untried, parties, proposals, ticks, dates, bytes, loads, runway_months, resolved}, where
+    /// Print one JSON object: {name, warnings, notes, untried, parties, proposals, ticks, dates, bytes, loads, runway_months, resolved}, where
     /// `bytes` is the memory of a run, or with --dead {name, replicates, moved, dead, refused, failed}, or {error: {place, found, expected, hint}}
     #[arg(long)]
     pub json: bool,
@@ -89,9 +89,12 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
 fn as_json(scenario: &Scenario, warnings: &[Problem], untried: &[String], is_resolved: bool) -> Value {
     let outlook = scenario.outlook();
     let loads: Value = scenario.cells.iter().zip(&outlook.loads).map(|(cell, load)| (cell.name.clone(), json!(load))).collect();
+    let listed =
+        |severity| warnings.iter().filter(|problem| problem.severity == severity).map(Problem::json).collect::<Vec<Value>>();
     json!({
         "name": scenario.name,
-        "warnings": warnings.iter().map(Problem::json).collect::<Vec<Value>>(),
+        "warnings": listed(Severity::Warning),
+        "notes": listed(Severity::Note),
         "untried": untried,
         "parties": scenario.demand.parties,
         "proposals": scenario.demand.proposals().round(),

@@ -36,7 +36,7 @@ pub struct Args {
 /// What is wrong with the scenario.
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let entries: Vec<Entry> = match &args.scenario {
-        Some(path) => columns(&Scenario::load(path)?),
+        Some(path) => columns(&super::scenario::load(path, &[])?),
         None => metrics::all().map(of_metric).chain(metrics::families().map(of_metric)).collect(),
     };
     let objects = entries.iter().map(|entry| KEYS.into_iter().zip(entry.clone()).collect::<Value>());

@@ -79,10 +79,12 @@ fn write_scenario(scenario: &Shipped, experiment: &Path) -> Result<(), Failure> 
         let found = "the name of the scenario that the experiment needs";
         return Err(Failure::wrong(&shown, found, "a name for the experiment", "choose another file name"));
     }
-    match fs::read(&path) {
+    match folkmoot_model::input::Limit::TOML.read(&path) {
         Ok(existing) if existing == scenario.text().as_bytes() => {}
-        Ok(_) => talk::say(&format!("warning: the experiment will use the existing {shown}, which differs from the shipped one")),
-        Err(_) => {
+        _ if path.is_file() => {
+            talk::say(&format!("warning: the experiment will use the existing {shown}, which differs from the shipped one"))
+        }
+        _ => {
             write_new(&scenario.text(), &path)?;
             talk::say(&format!("wrote {shown}, the scenario of the experiment"));
         }

@@ -1,7 +1,7 @@
 //! Reading a scenario as the command line asks for it: edits applied, warnings told once.
 
 use super::{Failure, talk};
-use crate::scenario::Scenario;
+use crate::scenario::{Problem, Scenario};
 use std::path::Path;
 
 /// An edit of the scenario: a dotted path and the value to put there.
@@ -30,6 +30,11 @@ pub fn with_seed(edits: &[Edit], seed: Option<u64>) -> Vec<Edit> {
 /// What is wrong with it, with place and hint.
 pub fn load(path: &Path, edits: &[Edit]) -> Result<Scenario, Failure> {
     let (scenario, warnings) = Scenario::load_with(path, edits)?;
-    warnings.iter().for_each(|warning| talk::say_rendered(warning.render(talk::colour()).trim_end()));
+    warn(&warnings);
     Ok(scenario)
+}
+
+/// Prints warnings and notes to standard error.
+pub fn warn(warnings: &[Problem]) {
+    warnings.iter().for_each(|warning| talk::say_rendered(warning.render(talk::colour()).trim_end()));
 }

@@ -1,5 +1,6 @@
-//! Size limits of input files, and reading that stops at the limit.
+//! Reading input files: their size limits, and the encodings in which people save text.
 
+use encoding_rs::{Encoding, UTF_16BE, UTF_16LE, WINDOWS_1252};
 use std::fs::File;
 use std::io::{self, ErrorKind, Read};
 use std::path::Path;
@@ -16,6 +17,9 @@ pub const MAX_CELLS: usize = 3_000_000;
 /// Bytes of one cell of a table. A spreadsheet holds 32 767 characters.
 pub const MAX_CELL_BYTES: usize = 200_000;
 
+/// Tables of a TOML file, inline ones included. Each takes up to 2 kB once it is parsed, however short its text.
+const MAX_TABLES: usize = 100_000;
+
 /// The size limit of one kind of file.
 #[derive(Clone, Copy, Debug)]
 pub struct Limit {
@@ -24,7 +28,7 @@ pub struct Limit {
 }
 
 impl Limit {
-    /// Scenarios and experiments. Parsed TOML takes up to a hundred times the memory of its text.
+    /// Scenarios and experiments.
     pub const TOML: Limit = Limit {
         megabytes: 2,
         hint: "check that this is the right file; long lists go into a CSV file: `table = \"members.csv\"` in a scenario, \
@@ -40,9 +44,13 @@ impl Limit {
     /// Files that Folkmoot wrote into an output folder, where a scenario or experiment has its tables written out.
     pub const STORED: Limit = Limit { megabytes: 100, hint: "Folkmoot writes no such file: restore it from a copy" };
 
-    /// Returns the limit of the scenario or experiment at `path`, which is higher in an output folder.
+    /// Returns the limit of the scenario or experiment at `path`, which is higher if Folkmoot wrote it into an output folder.
     pub fn of_toml(path: &Path) -> Limit {
-        let is_stored = ["manifest.json", ".written"].iter().any(|name| path.with_file_name(name).is_file());
+        let name = path.file_name().unwrap_or_default().to_string_lossy();
+        let beside = |list: &str| Limit::SMALL.read_text(&path.with_file_name(list)).unwrap_or_default();
+        let is_copy = ["scenario.toml", "experiment.toml"].contains(&name.as_ref())
+            && beside("manifest.json").contains("\"scenario_hash\"");
+        let is_stored = is_copy || beside(".written").lines().any(|line| line.rsplit([' ', '/']).next() == Some(&name));
         if is_stored { Limit::STORED } else { Limit::TOML }
     }
 
@@ -75,12 +83,62 @@ impl Limit {
     }
 }
 
-/// Reads a scenario or an experiment.
+/// Reads a scenario, an experiment or a file of limits, in any encoding that [`decode`] knows.
 ///
 /// # Errors
-/// As [`Limit::read_text`].
+/// As [`Limit::read`], and when the file is no text or has too many tables.
 pub fn read_toml(path: &Path) -> io::Result<String> {
-    Limit::of_toml(path).read_text(path)
+    let limit = Limit::of_toml(path);
+    let (text, _) = decode(limit.read(path)?).map_err(|found| io::Error::new(ErrorKind::InvalidData, found))?;
+    // A stored scenario has a table for each member.
+    let max = MAX_TABLES + if limit.megabytes == Limit::STORED.megabytes { MAX_ROWS } else { 0 };
+    match n_tables(&text) {
+        found if found > max => {
+            let (expected, found) = (format!("at most {max} tables"), format!("about {found}"));
+            Err(io::Error::new(ErrorKind::FileTooLarge, TooLarge { expected, found, hint: limit.hint }))
+        }
+        _ => Ok(text),
+    }
+}
+
+/// Estimates the tables of a TOML text without parsing it: braces, headers, and the dots of keys and headers.
+fn n_tables(text: &str) -> usize {
+    let dots = |text: &str| text.matches('.').count();
+    let in_keys = text.rsplit('=').skip(1).map(|before| dots(before.rsplit(['{', ',', '\n']).next().unwrap_or_default()));
+    let headers = text.lines().filter(|line| line.trim_start().starts_with('[') && !line.contains(','));
+    text.matches('{').count() + in_keys.sum::<usize>() + headers.map(|line| 1 + dots(line)).sum::<usize>()
+}
+
+/// Decodes UTF-8, UTF-16 or Windows-1252, without a byte order mark. Also returns whether it took Windows-1252, which is a guess.
+///
+/// # Errors
+/// What was found instead of text.
+pub fn decode(bytes: Vec<u8>) -> Result<(String, bool), String> {
+    let unmarked = match bytes[..] {
+        [1..=255, 0, ..] => Some((UTF_16LE, 0)),
+        [0, 1..=255, ..] => Some((UTF_16BE, 0)),
+        _ => None,
+    };
+    if let Some((encoding, mark)) = Encoding::for_bom(&bytes).or(unmarked) {
+        let text = encoding.decode_without_bom_handling_and_without_replacement(&bytes[mark..]);
+        let text = text.ok_or_else(|| format!("damaged {}", encoding.name()))?;
+        return Ok((text.trim_start_matches('\u{FEFF}').to_owned(), false));
+    }
+    let error = match String::from_utf8(bytes) {
+        Ok(text) => return Ok((text, false)),
+        Err(error) => error,
+    };
+    let bytes = error.as_bytes();
+    let chunks = || bytes.utf8_chunks();
+    let letters: usize = chunks().map(|chunk| chunk.valid().chars().filter(|c| !c.is_ascii()).count()).sum();
+    if bytes.iter().any(|byte| byte.is_ascii_control() && !byte.is_ascii_whitespace()) {
+        Err("binary data".to_owned())
+    } else if letters >= chunks().filter(|chunk| !chunk.invalid().is_empty()).count() {
+        let line = 1 + bytes[..error.utf8_error().valid_up_to()].iter().filter(|byte| **byte == b'\n').count();
+        Err(format!("UTF-8 mixed with another encoding, first in line {line}"))
+    } else {
+        Ok((WINDOWS_1252.decode_without_bom_handling(bytes).0.into_owned(), true))
+    }
 }
 
 /// The parts of the error message for a file that exceeds its limit.
@@ -99,5 +157,28 @@ impl TooLarge {
     /// Returns the details of an error of [`Limit::read`], if its cause is the size of the file.
     pub fn of(error: &io::Error) -> Option<&TooLarge> {
         error.get_ref()?.downcast_ref()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_usual_encoding_gives_the_same_text() {
+        let text = "name,pledge\nZoë,€30\n";
+        let little: Vec<u8> = text.encode_utf16().flat_map(u16::to_le_bytes).collect();
+        let big: Vec<u8> = text.encode_utf16().flat_map(u16::to_be_bytes).collect();
+        let marked = [
+            [&[0xEF, 0xBB, 0xBF], text.as_bytes()].concat(),
+            [&[0xFF, 0xFE], &little[..]].concat(),
+            [&[0xFE, 0xFF], &big[..]].concat(),
+        ];
+        for bytes in marked.into_iter().chain([text.into(), little, big]) {
+            assert_eq!(decode(bytes.clone()), Ok((text.to_owned(), false)), "{bytes:?}");
+        }
+        assert_eq!(decode(b"name,pledge\nZo\xEB,\x8030\n".to_vec()), Ok((text.to_owned(), true)));
+        assert_eq!(decode(b"Zo\xC3\xAB\nZo\xEB".to_vec()), Err("UTF-8 mixed with another encoding, first in line 2".to_owned()));
+        assert_eq!(decode(b"\x89PNG\r\n\x1A\n".to_vec()), Err("binary data".to_owned()));
     }
 }

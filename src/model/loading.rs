@@ -44,7 +44,12 @@ impl Scenario {
 
     /// The same where it may ask for too much, which [`Scenario::too_large`] then says.
     pub fn load_of_any_size(path: &Path, sets: &[(String, String)]) -> Result<Scenario, Problems> {
-        load::load(path, sets, &TABLES).map(|(scenario, _)| scenario)
+        Scenario::load_of_any_size_with_warnings(path, sets).map(|(scenario, _)| scenario)
+    }
+
+    /// Reads a scenario like [`Scenario::load_of_any_size`], and also returns its warnings and notes.
+    pub fn load_of_any_size_with_warnings(path: &Path, sets: &[(String, String)]) -> Result<(Scenario, Vec<Problem>), Problems> {
+        load::load(path, sets, &TABLES)
     }
 
     /// The same with every number that it has, and which of them its author wrote.

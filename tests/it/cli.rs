@@ -594,7 +594,7 @@ fn a_file_that_cannot_be_read_is_a_wrong_request() {
             hint: name the file in it
         "#]],
     );
-    fs::write(place.path("image.toml"), [0x89, b'P', b'N', b'G', 0xff]).expect("the file can be written");
+    fs::write(place.path("image.toml"), b"\x89PNG\r\n\x1a\n\xff").expect("the file can be written");
     refused(
         &place.folkmoot(&["run", "image.toml"]),
         &expect![[r#"

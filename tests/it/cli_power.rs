@@ -372,23 +372,23 @@ fn a_table_that_does_not_fit_is_refused_with_its_line() {
         &expect![[r#"
             error: expected a file, found nothing of this name
             --> none.csv
-            hint: name a table that is there and may be read
+            hint: name a table that exists and may be read
         "#]],
     );
-    place.write("shares.csv", "name,votes\nAcme,5\n");
+    place.write("shares.csv", "name,age\nAcme,5\n");
     place.refuses(
         &["--file", "shares.csv", "--quota", "5"],
         &expect![[r#"
-        error: expected a column `weight`, found the columns `name,votes`
-          --> shares.csv
-        hint: call the column `votes` `weight`
-    "#]],
+            error: expected a column `tokens` or `weight`, found the columns `name,age`
+              --> shares.csv
+            hint: choose one with `--columns tokens=COLUMN`
+        "#]],
     );
     place.write("shares.csv", "name,weight\nAcme,5\nBeta,x\n");
     place.refuses(
         &["--file", "shares.csv", "--quota", "5"],
         &expect![[r#"
-            error: expected a whole number of votes, found `x`
+            error: expected a number of at least 0, found `x`
              --> shares.csv:3:6
               |
             3 | Beta,x

@@ -74,9 +74,18 @@ fn a_scenario_may_reach_the_limit_and_exceed_it_in_a_result_folder() {
     let padded = |size: usize| small(&place) + &"#".repeat(size - small(&place).len());
     write(&place, "full.toml", padded(2_000_000));
     assert_eq!(code(&place.folkmoot(&["explain", "full.toml"])), 0);
-    write(&place, "manifest.json", "{}");
     write(&place, "scenario.toml", padded(2_000_001));
+    write(&place, "manifest.json", "{}");
+    assert_rejected(&place, "explain scenario.toml", "at most 2 MB");
+    write(&place, "manifest.json", r#"{ "scenario_hash": "" }"#);
     assert_eq!(code(&place.folkmoot(&["explain", "scenario.toml"])), 0);
+}
+
+#[test]
+fn tables_of_a_toml_file_are_limited() {
+    let place = Place::new();
+    write(&place, "tables.toml", format!("a = [{}]", "{},".repeat(100_001)));
+    assert_rejected(&place, "check tables.toml", "at most 100000 tables");
 }
 
 #[test]

@@ -133,7 +133,8 @@ impl Rate {
         let (count, within) = text.split_once(" per ")?;
         let mut words = count.split_whitespace();
         let count: f64 = words.next()?.replace('_', "").parse().ok()?;
-        let noun_at_most = words.next().is_none_or(|noun| noun.chars().all(char::is_alphabetic)) && words.next().is_none();
+        let is_noun = |word: &str| word.chars().all(char::is_alphabetic) && !is_multiplier(word);
+        let noun_at_most = words.next().is_none_or(is_noun) && words.next().is_none();
         let within = within.trim();
         let within = unit_ms(within).map(Length).or_else(|| Length::parse(within))?;
         (noun_at_most && NonNegative::new(count).is_some() && within.0 > 0).then_some(Rate { count, within })
@@ -146,6 +147,12 @@ impl Rate {
     pub fn refused<E: Error>(found: &dyn fmt::Display) -> E {
         E::custom(format!("expected a rate, found {found}\nwrite `\"2 per month\"`, `\"1 per 90 days\"`, or a number a day"))
     }
+}
+
+/// Returns whether a word changes the number before it.
+fn is_multiplier(word: &str) -> bool {
+    const WORDS: &str = "dozen doz dz pair couple score hundred thousand lakh crore million billion k m mn mio bn half halve third quarter percent";
+    WORDS.split(' ').any(|known| known == word.to_lowercase().trim_end_matches('s'))
 }
 
 impl fmt::Display for Rate {

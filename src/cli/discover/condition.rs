@@ -2,7 +2,7 @@
 
 use crate::cli::Failure;
 use crate::metrics::Unit;
-use crate::scenario::{Problem, Problems, Scale, nearest_or_all, quantity};
+use crate::scenario::{Problem, Problems, Scale, has_two_meanings, nearest_or_all, plainly, quantity};
 use std::ops::Range;
 
 /// How a value compares with the number.
@@ -67,6 +67,13 @@ impl Condition {
             return Err(wrong(span(text, id, 0), &message, near.as_deref().unwrap_or(otherwise)));
         };
         let unit = metrics[metric].1;
+        if let Some(hint) = plainly(word).filter(|_| matches!(unit, Some(Unit::Money | Unit::Count)) && has_two_meanings(word)) {
+            return Err(wrong(
+                span(text, word, at + sign.len()),
+                &format!("expected a number with one meaning, found `{word}`"),
+                &hint,
+            ));
+        }
         let Some(number) = number(word, unit) else {
             let found = if word.is_empty() { "none".to_owned() } else { format!("`{word}`") };
             let (expected, hint) = wanted(unit);

@@ -1,11 +1,11 @@
 //! Seats and votes from the command line or from a table.
 
-use super::quota;
+use super::quota::{self, Lot};
 use super::sheet::{Sheet, Unit};
 use crate::cli::{Failure, talk};
 use crate::dice::Key;
 use crate::power::{Acts, BigUint, Body, Form, Game};
-use crate::scenario::{Problem, Problems, Register, Severity, TokenAmount, repeated, rounded_down};
+use crate::scenario::{Chosen, Problem, Problems, Register, Severity, TokenAmount, is_thousands, repeated, rounded_down};
 use crate::units::common_measure;
 use std::path::Path;
 
@@ -15,6 +15,7 @@ pub type Seat = (String, u64);
 const WHOLE: &str = "a whole number of votes";
 const UNIT: &str = "the unit is yours: count in thousandths, and 2.5 votes are 2500";
 
+const DIGITS: &str = "write it in digits alone: `5`";
 const APART: &str = "put commas between the seats: `--weights Acme=5,Beta=4`";
 
 /// `5,4,3` or `Acme=5,Beta=4`, and names apart if given.
@@ -26,6 +27,7 @@ pub fn listed(weights: &str, names: Option<&str>) -> Result<Vec<Seat>, Failure> 
     if parts == [""] {
         return Err(Failure::wrong("--weights", "nothing", "at least one seat", "write the votes as `--weights 5,4,3`"));
     }
+    check_commas(weights)?;
     let mut seats = Vec::new();
     for (idx, part) in parts.iter().enumerate() {
         let (name, votes) = part.rsplit_once('=').map_or((None, *part), |(name, votes)| (Some(name.trim()), votes.trim()));
@@ -47,6 +49,20 @@ pub fn listed(weights: &str, names: Option<&str>) -> Result<Vec<Seat>, Failure> 
     Ok(seats)
 }
 
+/// Rejects a comma that may separate thousands instead of seats: `A=1,500,B=2,750`, `1,500, 2,750` and `1,000`.
+fn check_commas(weights: &str) -> Result<(), Failure> {
+    let parts: Vec<&str> = weights.split(',').collect();
+    let is_mixed = weights.contains('=') || weights.contains(", ");
+    let is_split = |pair: &&[&str]| {
+        let (head, tail) = (pair[0].rsplit('=').next().unwrap_or_default().trim_start(), pair[1].trim_end());
+        is_thousands(head, tail) && (is_mixed || tail.starts_with('0'))
+    };
+    let Some([head, tail]) = parts.windows(2).find(is_split) else { return Ok(()) };
+    let (head, tail) = (head.trim(), tail.trim());
+    let hint = format!("write `{head}{tail}` for one seat; for two, put a space after every comma");
+    Err(Failure::wrong("--weights", &format!("`{head},{tail}`"), "votes without a thousands separator", &hint))
+}
+
 fn rename(seats: &mut [Seat], names: &str, named: bool) -> Result<(), Failure> {
     let names: Vec<&str> = names.split(',').map(str::trim).collect();
     if named {
@@ -61,68 +77,97 @@ fn rename(seats: &mut [Seat], names: &str, named: bool) -> Result<(), Failure> {
     Ok(())
 }
 
-/// Seats of a register, and how many votes their unit of weight is: one, unless the numbers are too long for that.
-pub type Roll = (Vec<Seat>, BigUint);
+/// Seats, and the size of their unit of weight.
+pub type Roll = (Vec<Seat>, Lot);
 
-/// A table with a column `weight` or `tokens`, and perhaps one `name`: the same that a scenario takes.
+/// Columns of a table that can hold the votes, in order of preference.
+const VOTES: [&str; 3] = ["weight", "tokens", "pledge"];
+
+/// Parses one value of `--columns`.
+pub fn column(text: &str) -> Result<(String, String), String> {
+    match text.split_once('=').map(|(known, heading)| (known.trim(), heading.trim().to_owned())) {
+        Some(("name", heading)) => Ok(("name".to_owned(), heading)),
+        Some((known, heading)) if VOTES.contains(&known) => Ok(("weight".to_owned(), heading)),
+        _ => Err("expected `name=COLUMN` or `tokens=COLUMN`".to_owned()),
+    }
+}
+
+/// Reads seats from the same table of members that a scenario takes. `columns` are those of `--columns`.
 ///
 /// # Errors
-/// A file that cannot be read, no such column, and what [`listed`] refuses, with the line.
-pub fn tabled(file: &Path) -> Result<Roll, Failure> {
+/// When the file cannot be read, has no column of votes, or has a faulty row.
+pub fn tabled(file: &Path, columns: &[(String, String)]) -> Result<Roll, Failure> {
     let place = file.display().to_string();
-    let mut register = Register::read(file, &place, &["name", "weight", "tokens"])?;
-    let columns = register.columns();
-    let column = |name: &str| columns.iter().position(|(column, _)| column == name);
-    let Some(weight) = column("weight").or_else(|| column("tokens")) else {
-        let names: Vec<&str> = columns.iter().map(|(name, _)| name.as_str()).collect();
-        let found = format!("the columns `{}`", names.join(","));
-        let hint = match register.meant_as("tokens") {
-            Some(column) => format!("call the column `{column}` `weight`"),
-            None => "the first line names the columns: `name,weight`".to_owned(),
-        };
-        return Err(Failure::wrong(&place, &found, "a column `weight`", &hint));
+    let columns: Vec<(&str, &str)> = columns.iter().map(|(known, heading)| (known.as_str(), heading.as_str())).collect();
+    let chosen = Chosen { columns: &columns, example: "--columns tokens=Balance" };
+    let mut register = Register::read_with(file, &place, &["name", "weight", "tokens", "pledge"], chosen)?;
+    let candidates: Vec<usize> = VOTES.into_iter().filter_map(|name| register.column(name)).collect();
+    let Some(&weight) = candidates.first() else {
+        report(register.problems())?;
+        let headings: Vec<&str> = (0..register.columns().len()).map(|at| register.heading(at)).collect();
+        let hint = format!("choose one with `--columns tokens={}`", register.meant_as("tokens").unwrap_or("COLUMN"));
+        return Err(Failure::wrong(
+            &place,
+            &format!("the columns `{}`", headings.join(",")),
+            "a column `tokens` or `weight`",
+            &hint,
+        ));
     };
-    column("name").into_iter().for_each(|name| register.check_names(name));
-    register.check_members(column("name"), &[weight]);
-    register.check_currencies();
-    let mut seats: Vec<(String, BigUint)> = Vec::new();
+    register.check_holders(&[weight]);
+    let mut seats: Vec<(String, TokenAmount)> = Vec::new();
     for row in 0..register.n_rows() {
-        let name = column("name").map(|name| register.name(row, name)).filter(|name| !name.is_empty());
-        let name = name.unwrap_or_else(|| format!("seat {}", row + 1));
-        let hint = way_out(register.text(row, weight));
-        let votes = register.number((row, weight), WHOLE, hint);
-        match votes.map(|votes| TokenAmount::parse(&votes).filter(TokenAmount::is_whole)) {
-            Some(Some(votes)) => seats.push((name, votes.in_parts(0))),
-            Some(None) => register.fault((row, weight), WHOLE, hint),
+        let name = Some(register.member_name(row)).filter(|name| !name.is_empty()).unwrap_or_else(|| format!("seat {}", row + 1));
+        let hint = Some(way_out(register.text(row, weight))).filter(|hint| *hint != UNIT).unwrap_or(DIGITS);
+        match register.number((row, weight), TokenAmount::EXPECTED, hint).map(|votes| TokenAmount::parse(&votes)) {
+            Some(Some(votes)) => seats.push((name, votes)),
+            Some(None) => register.fault((row, weight), TokenAmount::EXPECTED, hint),
             None => {}
         }
     }
-    let problems = register.problems();
-    if problems.iter().any(|problem| problem.severity == Severity::Error) {
-        return Err(Problems(problems.into_iter().filter(|problem| problem.severity == Severity::Error).collect()).into());
+    let mut problems = register.problems();
+    if columns.iter().all(|(known, _)| *known != "weight") && (candidates.len() > 1 || register.column("pledge") == Some(weight))
+    {
+        let hint = format!(
+            "to count another column, write `--columns tokens={}`",
+            candidates.get(1).map_or("COLUMN", |at| register.heading(*at))
+        );
+        problems.push(Problem::of_file(&place, format!("counting `{}` as votes", register.heading(weight))).hint(hint).note());
     }
-    problems.iter().for_each(|warning| talk::say_rendered(warning.render(talk::colour()).trim_end()));
+    report(problems)?;
     if seats.is_empty() {
         return Err(Failure::wrong(&place, "no seats below the first line", "at least one seat", "one seat a line: `Acme,5`"));
     }
-    Ok(in_lots(seats, &place))
+    let places = seats.iter().map(|(_, votes)| votes.places()).max().unwrap_or(0);
+    Ok(in_lots(seats.into_iter().map(|(name, votes)| (name, votes.in_parts(places))).collect(), places, &place))
+}
+
+/// Fails with the errors if there are any, and otherwise prints the warnings and notes.
+fn report(problems: Vec<Problem>) -> Result<(), Failure> {
+    let (errors, others): (Vec<Problem>, Vec<Problem>) =
+        problems.into_iter().partition(|problem| problem.severity == Severity::Error);
+    if !errors.is_empty() {
+        return Err(Problems(errors).into());
+    }
+    others.iter().for_each(|problem| talk::say_rendered(problem.render(talk::colour()).trim_end()));
+    Ok(())
 }
 
 /// Votes as numbers that fit: whole lots of what all seats have in common where single votes do not, rounded if need be.
-fn in_lots(seats: Vec<(String, BigUint)>, place: &str) -> Roll {
+fn in_lots(seats: Vec<(String, BigUint)>, places: u32, place: &str) -> Roll {
     let votes = || seats.iter().map(|(_, votes)| votes);
     let most = votes().max().cloned().unwrap_or_default();
     let fits = |lot: &BigUint| *lot != BigUint::ZERO && u64::try_from(&most / lot).is_ok();
     let exact = || Some(common_measure(votes())).filter(fits);
     let lot = Some(BigUint::from(1_u8)).filter(fits).or_else(exact).unwrap_or_else(|| {
         let zeros = u32::try_from((&most / u64::MAX).to_string().len()).unwrap_or(u32::MAX);
-        let message = format!("so many digits cannot be counted exactly together: votes are {}", rounded_down(zeros, 0, votes()));
+        let message =
+            format!("so many digits cannot be counted exactly together: votes are {}", rounded_down(zeros, places, votes()));
         let warning = Problem::of_file(place, message).hint("leave it so, or round the votes in the table yourself").warning();
         talk::say_rendered(warning.render(talk::colour()).trim_end());
         BigUint::from(10_u8).pow(zeros)
     });
     let lots = |votes: BigUint| u64::try_from(votes / &lot).expect("the lot is so large that the most votes fit");
-    (seats.into_iter().map(|(name, votes)| (name, lots(votes))).collect(), lot)
+    (seats.into_iter().map(|(name, votes)| (name, lots(votes))).collect(), Lot { parts: lot, places })
 }
 
 fn number(text: &str, place: &str) -> Result<u64, Failure> {
@@ -140,7 +185,7 @@ fn way_out(text: &str) -> &'static str {
         _ if text.starts_with(['-', '−']) => "nobody has less than no votes: write `0`, or leave the seat out",
         _ if text.contains(['.', ',']) && !text.contains(char::is_alphabetic) => UNIT,
         _ if text.bytes().all(|byte| byte.is_ascii_digit()) => "a table takes longer numbers: `--file shares.csv`",
-        _ => "write it in digits alone: `5`",
+        _ => DIGITS,
     }
 }
 
@@ -162,5 +207,5 @@ pub fn sheet((seats, lot): Roll, quota: Option<&str>, seed: u64) -> Result<Sheet
     let (least, votes) = quota::least(quota, total, &lot)?;
     let game = Game::weighted(&weights, least).expect("a quota from 1 to the total makes a game");
     let body = Body { form: Form::Weights(game), acts: Acts::Carry, drawn_from: None };
-    Ok(Sheet::of(names, weights, Unit::Lots { votes: lot, quota: votes }, body, (seed, Key::NONE)))
+    Ok(Sheet::of(names, weights, Unit::Lots { votes: lot.parts, quota: votes, places: lot.places }, body, (seed, Key::NONE)))
 }

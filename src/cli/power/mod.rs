@@ -69,9 +69,12 @@ pub struct Args {
     /// Votes of each seat, whole numbers with or without names
     #[arg(long, value_name = "[NAME=]N,...", allow_hyphen_values = true, conflicts_with_all = ["scenario", "file"])]
     weights: Option<String>,
-    /// A CSV table with the columns `weight` (or `tokens`) and, if wanted, `name`
+    /// A table of members (.csv, .xlsx or .ods) with their `tokens` or `weight`, or an export of holders
     #[arg(long, value_name = "FILE.csv", conflicts_with = "scenario")]
     file: Option<PathBuf>,
+    /// The columns of `--file` to read: `tokens=Balance`, `name=Holder`
+    #[arg(long, value_name = "KEY=COLUMN,...", value_delimiter = ',', value_parser = input::column, requires = "file")]
+    columns: Vec<(String, String)>,
     /// Names of the seats, in the order of `--weights`
     #[arg(long, value_name = "NAME,...", requires = "weights")]
     names: Option<String>,
@@ -108,8 +111,10 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
 
 fn of_weights(args: &Args) -> Result<ExitCode, Failure> {
     let given = match (&args.weights, &args.file) {
-        (Some(weights), _) => (input::listed(weights, args.names.as_deref())?, BigUint::from(1_u8)),
-        (None, Some(file)) => input::tabled(file)?,
+        (Some(weights), _) => {
+            (input::listed(weights, args.names.as_deref())?, quota::Lot { parts: BigUint::from(1_u8), places: 0 })
+        }
+        (None, Some(file)) => input::tabled(file, &args.columns)?,
         (None, None) => {
             let hint = "`folkmoot power --weights 5,4,3 --quota 8`, or `folkmoot power partnership.toml`";
             return Err(Failure::wrong("the command line", "neither", "`--weights`, `--file` or a scenario", hint));
@@ -147,5 +152,7 @@ fn command(args: &Args) -> String {
     let name = |path: &PathBuf| path.file_name().unwrap_or_default().to_string_lossy().into_owned();
     let line = Line::of("power").words(args.scenario.as_ref().map(name)).sets(&args.sets);
     let line = line.option("--file", args.file.as_ref().map(name)).option("--weights", &args.weights);
+    let line =
+        args.columns.iter().fold(line, |line, (known, heading)| line.option("--columns", Some(format!("{known}={heading}"))));
     line.option("--names", &args.names).option("--quota", &args.quota).option("--seed", args.seed).0
 }

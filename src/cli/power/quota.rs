@@ -1,17 +1,26 @@
 //! What a coalition needs, as people write it: votes or a share, and which side a tie falls on.
 
+use super::sheet::decimal;
 use crate::cli::Failure;
 use crate::power::BigUint;
-use crate::scenario::ratio_of;
+use crate::scenario::{TokenAmount, has_two_meanings, ratio_of};
 
-/// The least that wins: `8`, `60%`, `2/3`, and with `>` in front the next above. As weight, and in votes.
+/// A unit of weight, as a decimal number of votes.
+pub struct Lot {
+    /// Parts of a vote in a unit.
+    pub parts: BigUint,
+    /// A vote has ten to the power of this many parts.
+    pub places: u32,
+}
+
+/// The least that wins: `8`, `60%`, `2/3`, and with `>` in front the next above. As weight, and in parts of a vote.
 ///
 /// * `total`: in units of weight; each is a lot of so many votes.
 ///
 /// # Errors
 /// What makes no quota: nothing that is one, nothing at all, or more than there is.
-pub fn least(text: &str, total: u128, lot: &BigUint) -> Result<(u128, BigUint), Failure> {
-    let votes = lot * total;
+pub fn least(text: &str, total: u128, lot: &Lot) -> Result<(u128, BigUint), Failure> {
+    let votes = &lot.parts * total;
     let (strict, amount) = match text.trim().strip_prefix('>') {
         Some(rest) if rest.starts_with('=') => (false, &rest[1..]),
         Some(rest) => (true, rest),
@@ -28,14 +37,23 @@ pub fn least(text: &str, total: u128, lot: &BigUint) -> Result<(u128, BigUint), 
             whole + u8::from(strict || rest.bits() > 0)
         }
         false => {
-            let digits = !amount.is_empty() && amount.bytes().all(|byte| byte.is_ascii_digit());
-            let votes = digits.then(|| amount.parse::<BigUint>().ok()).flatten();
-            votes.ok_or_else(|| wrong("whole votes or a share of them", examples))? + u8::from(strict)
+            // Where seats hold whole votes, or thousands of them, `0.5` is a share without its sign.
+            let is_below_one = |parts: &BigUint| *parts < BigUint::from(10_u8).pow(lot.places);
+            let is_fraction = |quota: &TokenAmount| {
+                lot.places > 0 && (!amount.starts_with('0') || is_below_one(&(&votes / 2_u8)) || quota.is_whole())
+            };
+            let quota = TokenAmount::parse(amount)
+                .filter(|quota| !amount.contains('.') || is_fraction(quota) && !has_two_meanings(amount));
+            let quota = quota.ok_or_else(|| wrong("whole votes or a share of them", examples))?;
+            quota.in_parts(lot.places) + u8::from(strict || quota.places() > lot.places)
         }
     };
-    match u128::try_from((&least + lot - 1_u8) / lot) {
+    match u128::try_from((&least + &lot.parts - 1_u8) / &lot.parts) {
         Ok(0) => Err(wrong("a quota of at least 1", "with a quota of 0 nobody is needed, and nobody has power")),
         Ok(weight) if weight <= total => Ok((weight, least)),
-        _ => Err(wrong(&format!("at most the {votes} votes that there are"), "a share such as `'> 50%'` fits any total")),
+        _ => Err(wrong(
+            &format!("at most the {} votes that there are", decimal(votes, lot.places)),
+            "a share such as `'> 50%'` fits any total",
+        )),
     }
 }

@@ -3,6 +3,7 @@
 use crate::cli::figures::plain;
 use crate::dice::{Dice, Key, Purpose};
 use crate::power::{Acts, BigUint, Body, Concentration, Estimate, Form, Fraction, Method, Minimal, Power};
+use crate::scenario::TokenAmount;
 use crate::units::Weight;
 
 /// What one unit of weight is.
@@ -14,6 +15,8 @@ pub enum Unit {
         votes: BigUint,
         /// Votes that win, which need not be whole lots.
         quota: BigUint,
+        /// Decimal places of both numbers.
+        places: u32,
     },
     /// A millionth of a vote, as in most scenarios.
     Millionths,
@@ -139,7 +142,7 @@ impl Sheet {
         let (quotas, total, n) = (game.quotas(), game.total(), game.n_players());
         if quotas[0] == quotas[n] {
             let quota = match &self.unit {
-                Unit::Lots { quota, .. } => quota.to_string(),
+                Unit::Lots { quota, places, .. } => decimal(quota.clone(), *places),
                 // The least above a half may be too little more to be seen.
                 Unit::Parts(_) if quotas[0] == total / 2 + 1 => {
                     return format!("{done} more than half of {} votes", self.votes_up(total));
@@ -160,7 +163,7 @@ impl Sheet {
         let Form::Weights(game) = &self.body.form else { return None };
         let quotas = game.quotas();
         let votes = |weight| match &self.unit {
-            Unit::Lots { quota, .. } => quota.to_string(),
+            Unit::Lots { quota, places, .. } => decimal(quota.clone(), *places),
             Unit::Millionths | Unit::Parts(_) => self.votes(weight),
         };
         (quotas.first() == quotas.last()).then(|| votes(quotas[0]))
@@ -169,7 +172,7 @@ impl Sheet {
     /// Weight in votes, exactly.
     pub fn votes(&self, weight: u128) -> String {
         match &self.unit {
-            Unit::Lots { votes, .. } => (votes * weight).to_string(),
+            Unit::Lots { votes, places, .. } => decimal(votes * weight, *places),
             Unit::Millionths => {
                 let one = u128::from(Weight::ONE.0);
                 let text = format!("{}.{:06}", weight / one, weight % one);
@@ -185,4 +188,9 @@ impl Sheet {
         let whole = self.unit == Unit::Millionths && self.weights.iter().all(|held| held.is_multiple_of(Weight::ONE.0));
         self.votes(if whole { weight.div_ceil(one) * one } else { weight })
     }
+}
+
+/// Formats digits of which the last `places` are decimals.
+pub(super) fn decimal(digits: BigUint, places: u32) -> String {
+    TokenAmount::from_parts(digits, places).to_string()
 }

@@ -57,6 +57,7 @@ fn left(folder: &Path, asked: &[String], json: bool, again: &str) -> Result<(Str
 /// As [`of_folder`], and what is wrong with the experiment.
 pub fn of_experiment(args: &Args) -> Result<ExitCode, Failure> {
     let plan = Plan::load(&args.target, Instead { seed: args.seed, replicates: args.replicates })?;
+    crate::cli::scenario::warn(&plan.warnings);
     foresee(&args.target, &plan, &args.metrics)?;
     let out = args.out.clone().unwrap_or_else(|| Path::new("output").join(&plan.name));
     let file = args.target.file_name().unwrap_or_default().to_string_lossy();

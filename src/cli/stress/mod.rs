@@ -15,6 +15,7 @@ use crate::attack::MOVES;
 use crate::folder::{Checkpoint, Subject};
 use crate::runs::{MODEL_VERSION, sha256};
 use crate::scenario::{MOST_MONEY, Scenario};
+use crate::scenario::{has_two_meanings, plainly};
 use crate::stress::{self, Gate, Goal, Halt, Lab, Terms};
 use crate::units::Money;
 use clap::builder::{PossibleValuesParser, TypedValueParser};
@@ -212,6 +213,9 @@ fn goals() -> impl TypedValueParser<Value = Goal> {
 }
 
 fn sum(text: &str) -> Result<Money, String> {
+    if let Some(hint) = plainly(text).filter(|_| has_two_meanings(text)) {
+        return Err(format!("expected a sum with one meaning: {hint}"));
+    }
     let major = text.replace(['_', ' '], "").parse::<f64>().ok().filter(|sum| (0.0..=MOST_MONEY).contains(sum));
     major
         .map(|sum| Money((sum * Money::MAJOR as f64).round() as u64))

@@ -180,13 +180,17 @@ pub struct Args {
 /// What is wrong with the experiment, its scenario, a point, the folder or the machine.
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let plan = Plan::load(&args.experiment, Instead { seed: args.seed, replicates: args.replicates })?;
+    super::scenario::warn(&plan.warnings);
     ending::foresee(&plan, &args.experiment)?;
     if args.dry_run {
         return dry::tell(&plan, args.running.threads(), args.json);
     }
     let whole = args.out.clone().unwrap_or_else(|| Path::new("output").join(&plan.name));
-    if !args.running.filling.force {
-        sweep::ensure_shards_of_current_model(&whole)?;
+    match sweep::ensure_shards_of_current_model(&whole) {
+        Err(_) if args.running.filling.force => {
+            super::talk::say("warning: this folder has shards of another model; `merge` needs all of them to be run again");
+        }
+        checked => checked?,
     }
     if let Some(parts) = args.slurm {
         // What would make every job fail is reported now, and not after a wait in the queue.

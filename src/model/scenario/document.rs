@@ -28,7 +28,8 @@ pub type Node<'t> = Spanned<DeValue<'t>>;
 pub struct Document<'t> {
     file: &'t str,
     text: &'t str,
-    sets: Vec<(usize, String)>,
+    /// Further texts: where their spans begin, their file, and the text.
+    sets: Vec<(usize, String, String)>,
     /// The top-level table.
     pub root: DeTable<'t>,
 }
@@ -53,16 +54,21 @@ impl<'t> Document<'t> {
 
     /// Adds the text of an edit and says where its spans begin.
     pub fn add_set(&mut self, text: String) -> usize {
-        let start = self.sets.last().map_or(self.text.len(), |(start, text)| start + text.len()) + 1;
-        self.sets.push((start, text));
+        self.add_file("command line", text)
+    }
+
+    /// Adds the text of a file that the document refers to, and returns the offset of its spans.
+    pub fn add_file(&mut self, file: &str, text: String) -> usize {
+        let start = self.sets.last().map_or(self.text.len(), |(start, _, text)| start + text.len()) + 1;
+        self.sets.push((start, file.to_owned(), text));
         start
     }
 
     /// A problem at a span of this document.
     pub fn problem(&self, span: Option<Range<usize>>, message: impl Into<String>) -> Problem {
         let Some(span) = span else { return Problem::of_file(self.file, message) };
-        let (file, start, text) = match self.sets.iter().rev().find(|(start, _)| span.start >= *start) {
-            Some((start, text)) => ("command line", *start, text.as_str()),
+        let (file, start, text) = match self.sets.iter().rev().find(|(start, ..)| span.start >= *start) {
+            Some((start, file, text)) => (file.as_str(), *start, text.as_str()),
             None => (self.file, 0, self.text),
         };
         let span = span.start - start..(span.end - start).min(text.len());

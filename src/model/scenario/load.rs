@@ -55,7 +55,7 @@ pub fn parse(
     if !errors.is_empty() {
         return Err(Problems(errors));
     }
-    scenario.resolved = write::write(&file);
+    scenario.resolved = write::write(file);
     Ok((scenario, warnings))
 }
 
@@ -110,6 +110,7 @@ pub fn portable(text: &str, resolved: &str) -> String {
         let Some(group) = group.as_table_like_mut() else { continue };
         let members = resolved.get("people").and_then(|people| people.get(name.get())?.get("members"));
         if let (Some(_), Some(members)) = (group.remove("table"), members) {
+            group.remove("columns");
             group.insert("members", members.clone());
         }
     }
@@ -138,7 +139,11 @@ pub fn unreadable(shown: &str, error: &Error) -> Problem {
 fn tables(folder: Option<&Path>, document: &Document, file: &mut ScenarioFile, problems: &mut Vec<Problem>) {
     let mut n_rows = 0;
     for (name, group) in &mut file.people.0 {
-        let Some(csv) = &group.table else { continue };
+        let Some(csv) = &group.table else {
+            let problem = || document.at(&format!("people.{name}.columns"), "expected a `table` for these columns, found none");
+            group.columns.iter().for_each(|_| report::add(problems, problem().hint("name the table, or remove `columns`")));
+            continue;
+        };
         let place = format!("people.{name}.table");
         let wrong = |message: String, hint: &str| vec![document.at(&place, message).hint(hint)];
         let found = match folder.map(|folder| folder.join(csv)) {
@@ -150,20 +155,22 @@ fn tables(folder: Option<&Path>, document: &Document, file: &mut ScenarioFile, p
             Some(path) if !path.is_file() => {
                 wrong(format!("there is no table `{}`", path.display()), "the path starts from the folder of the scenario")
             }
-            Some(path) => match table::read_table(&path, &path.display().to_string()) {
-                Ok((members, _)) if n_rows + members.len() > MAX_ROWS => {
-                    n_rows += members.len();
-                    let message =
-                        format!("expected at most {MAX_ROWS} rows in all tables together, found {n_rows} with this one");
-                    wrong(message, "describe the smallest holders as a group with a `count`")
+            Some(path) => {
+                match table::read_table(&path, &path.display().to_string(), &group.columns.take().unwrap_or_default()) {
+                    Ok((members, _)) if n_rows + members.len() > MAX_ROWS => {
+                        n_rows += members.len();
+                        let message =
+                            format!("expected at most {MAX_ROWS} rows in all tables together, found {n_rows} with this one");
+                        wrong(message, "describe the smallest holders as a group with a `count`")
+                    }
+                    Ok((members, warnings)) => {
+                        n_rows += members.len();
+                        (group.members, group.table) = (members, None);
+                        warnings
+                    }
+                    Err(found) => found,
                 }
-                Ok((members, warnings)) => {
-                    n_rows += members.len();
-                    (group.members, group.table) = (members, None);
-                    warnings
-                }
-                Err(found) => found,
-            },
+            }
         };
         found.into_iter().for_each(|problem| report::add(problems, problem));
     }

@@ -71,7 +71,8 @@ pub use file::{MECHANISMS, ratio_of};
 #[doc(hidden)]
 pub use later_keys::identifying_text;
 pub use load::{Template, portable, unreadable};
-pub use register::{NAMED_TWICE, Register, and_alike, repeated};
+pub use plain::{doubtful, has_two_meanings, is_thousands, plainly};
+pub use register::{Chosen, NAMED_TWICE, PointTable, Register, and_alike, repeated};
 pub use wording::nearest_or_all;
 
 use folkmoot_base::dice::Key;

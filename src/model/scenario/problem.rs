@@ -23,6 +23,8 @@ pub enum Severity {
     Error,
     /// The scenario can be run, but may not be what its author means.
     Warning,
+    /// Nothing is wrong, but something was assumed, such as the meaning of a column.
+    Note,
 }
 
 /// One thing that is wrong.
@@ -72,6 +74,13 @@ impl Problem {
         self
     }
 
+    /// Turns the problem into a note.
+    #[must_use]
+    pub fn note(mut self) -> Problem {
+        self.severity = Severity::Note;
+        self
+    }
+
     /// `file:line:column`, both from 1, the column in characters; the file alone without a span.
     pub fn place(&self) -> String {
         let Some(span) = self.letters() else { return self.file.clone() };
@@ -86,6 +95,7 @@ impl Problem {
         let level = match self.severity {
             Severity::Error => Level::ERROR,
             Severity::Warning => Level::WARNING,
+            Severity::Note => Level::NOTE,
         };
         let (message, file, excerpt) = (message_line(&self.message), visible(&self.file), self.excerpt());
         let title = level.primary_title(message.as_str());

@@ -14,6 +14,7 @@ fn note(severity: Severity) -> &'static str {
     match severity {
         Severity::Error => "too many errors: only the first ones are listed",
         Severity::Warning => "too many warnings: only the first ones are listed",
+        Severity::Note => "too many notes: only the first ones are listed",
     }
 }
 

@@ -31,6 +31,14 @@ pub fn slip(text: &str, at: &Range<usize>, theirs: &str) -> Slip {
     if text.trim_start_matches('\u{feff}').trim_start().starts_with('{') {
         return slip(0..0, "expected TOML, found what looks like JSON", EXAMPLE);
     }
+    if let Some((at, _)) = text.match_indices('\r').find(|(at, _)| !text[at + 1..].starts_with('\n')) {
+        let hint = "save the file with Unix (LF) or Windows (CRLF) line endings";
+        return slip(
+            at..at + 1,
+            "expected a line feed at the end of a line, found only a carriage return (classic Mac line ending)",
+            hint,
+        );
+    }
     if let Some(control) = text[at.start..].chars().next().filter(|letter| letter.is_control() && !letter.is_whitespace()) {
         let code = u32::from(control);
         let message = format!("expected a letter, found the control character {code:#04x}");
@@ -147,6 +155,13 @@ impl<'t> Line<'t> {
             let hint = "type `\"` there; word processors turn quotes";
             return one(at, quote.len_utf8(), format!("expected a straight quote, found `{quote}`"), hint);
         }
+        // A blank between digits separates thousands.
+        let mut letters =
+            code.char_indices().filter(|(at, c)| !(in_number(*at) && is_digit(code.as_bytes().get(at + c.len_utf8()))));
+        if let Some((at, letter, (name, plain))) = letters.find_map(|(at, letter)| Some((at, letter, lookalike(letter)?))) {
+            let message = format!("expected plain characters outside quotes, found {name} (U+{:04X})", u32::from(letter));
+            return one(at, letter.len_utf8(), message, &format!("{plain}; word processors and web pages insert this character"));
+        }
         if let Some(at) = code.find("//") {
             return one(at, 2, "expected `#` before a comment, found `//`".into(), "write `# why`");
         }
@@ -244,6 +259,18 @@ impl<'t> Line<'t> {
     }
 }
 
+/// Returns the name of a character that looks like a plain one or like none, and what to do about it.
+fn lookalike(letter: char) -> Option<(&'static str, &'static str)> {
+    Some(match letter {
+        '\u{A0}' | '\u{202F}' | '\u{2007}' => ("a no-break space", "replace it with an ordinary space"),
+        '\u{2000}'..='\u{200A}' | '\u{3000}' => ("a typographic space", "replace it with an ordinary space"),
+        '\u{200B}'..='\u{200F}' | '\u{2060}' | '\u{AD}' | '\u{FEFF}' => ("an invisible character", "delete it"),
+        '\u{2010}'..='\u{2015}' => ("a typographic dash", "replace it with `-`"),
+        '\u{2212}' => ("a typographic minus sign", "replace it with `-`"),
+        _ => return None,
+    })
+}
+
 /// What is wrong with a value, of which `code` has its texts blanked; `None` if it seems to be one.
 fn wanted(code: &str, written: &str) -> Option<(String, String)> {
     let number = code.replace(['_', ' '], "");
@@ -270,10 +297,6 @@ fn wanted(code: &str, written: &str) -> Option<(String, String)> {
             Some((format!("expected `{quote}` at the end of a text, found none"), format!("write {written}{quote}")))
         }
         _ if number.parse::<f64>().is_ok() || ["true", "false"].contains(&code) => None,
-        _ if is_digits(number.trim_end_matches(['k', 'K', 'm', 'M'])) => {
-            let zeros = if number.ends_with(['k', 'K']) { "_000" } else { "_000_000" };
-            Some((message("a number"), format!("write `{}{zeros}`", number.trim_end_matches(char::is_alphabetic))))
-        }
         letter if letter.is_alphanumeric() => {
             Some((message("a text in quotes"), format!("write `\"{}\"`", written.trim_matches('"'))))
         }
@@ -319,9 +342,9 @@ mod tests {
             ),
             ("a = 10.000,50", 6, "10.000,50", "expected a number without a comma, found `10.000,50`", "write `10000.50`"),
             ("a = { b = 50%, c = 1 }", 10, "50%", "expected a text in quotes, found `50%`", "write `\"50%\"`"),
-            ("pledge = 12.50 EUR", 14, "12.50 EUR", "expected a number, found `12.50 EUR`", "write `12.50`"),
+            ("pledge = 12.50 EUR", 14, "12.50 EUR", "expected a number in plain digits, found `12.50 EUR`", "write `12.50`"),
             ("a = { size = 60% }", 15, "60%", "expected a number, found `60%`", "write `60`"),
-            ("a = 10k", 4, "10k", "expected a number, found `10k`", "write `10_000`"),
+            ("a = 10k", 4, "10k", "expected a number in plain digits, found `10k`", "write `10000`"),
             ("a = { b = 3\n[c.d]\n", 14, "{", "expected `}` for this `{`, found none", "write `}` where it ends"),
             ("a = x y # z", 4, "x y", "expected a text in quotes, found `x y`", "write `\"x y\"`"),
             ("a = True", 4, "True", "expected `true` or `false`, found `True`", "write `true`"),
@@ -329,6 +352,22 @@ mod tests {
         ] {
             let slip = slip(line, &(at..at), "unknown");
             assert_eq!((&line[slip.span], slip.message.as_str(), slip.hint.as_str()), (marked, message, hint), "{line}");
+        }
+    }
+
+    #[test]
+    fn characters_of_a_word_processor_are_named() {
+        for (text, name) in [
+            ("count\u{A0}= 7", "a no-break space"),
+            ("count = 7\u{A0}", "a no-break space"),
+            ("count = 7\u{A0}000", "a number in plain digits"),
+            ("theta = \u{2013}0.5", "a typographic dash"),
+            ("theta = \u{2212}0.5", "a typographic minus sign"),
+            ("\u{200B}count = 7", "an invisible character"),
+            ("a = 1\rb = 2\r", "a carriage return"),
+        ] {
+            let message = slip(text, &(8..8), "unknown").message;
+            assert!(message.contains(name), "{text:?}: {message}");
         }
     }
 

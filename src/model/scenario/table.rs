@@ -1,9 +1,10 @@
 //! Members of a group from a table beside the scenario.
 
 use super::file::held::TokenAmount;
+use super::file::people::ColumnsFile;
 use super::file::{Attention, Law, MemberFile, NonNegative, Number, Rate};
 use super::problem::{Problem, Severity};
-use super::register::{Place, Register};
+use super::register::{Chosen, Register, is_missing};
 use super::wording;
 use super::{Distribution, file::ratio_of};
 use folkmoot_base::units::Ratio;
@@ -22,21 +23,22 @@ const HINT: &str = "an empty cell falls back to the group";
 type Members = Result<(Vec<MemberFile>, Vec<Problem>), Vec<Problem>>;
 
 /// Reads the members that a table lists. `shown` is the file as messages call it.
-pub fn read_table(path: &Path, shown: &str) -> Members {
-    members(Register::read(path, shown, &COLUMNS).map_err(|problems| problems.0)?, shown)
+pub fn read_table(path: &Path, shown: &str, headings: &ColumnsFile) -> Members {
+    let ColumnsFile { name, attention, context, theta, pledge, tokens } = headings;
+    let pairs = COLUMNS.into_iter().zip([name, attention, context, theta, pledge, tokens]);
+    let columns: Vec<(&str, &str)> = pairs.filter_map(|(column, heading)| Some((column, heading.as_deref()?))).collect();
+    let chosen = Chosen { columns: &columns, ..Chosen::NONE };
+    members(Register::read_with(path, shown, &COLUMNS, chosen).map_err(|problems| problems.0)?, shown)
 }
 
 fn members(mut register: Register, shown: &str) -> Members {
-    let columns = register.columns();
     register.check_unread(&COLUMNS);
-    let column = |name: &str| columns.iter().position(|(column, _)| column == name);
-    let amounts: Vec<usize> = ["tokens", "pledge"].into_iter().filter_map(column).collect();
-    column("name").into_iter().for_each(|name| register.check_names(name));
-    register.check_members(column("name"), &amounts);
-    register.check_currencies();
+    let amounts: Vec<usize> = ["tokens", "pledge"].into_iter().filter_map(|name| register.column(name)).collect();
+    register.check_holders(&amounts);
+    let columns: Vec<(usize, &str)> = COLUMNS[1..].iter().filter_map(|name| Some((register.column(name)?, *name))).collect();
     let members: Vec<MemberFile> = (0..register.n_rows()).map(|row| member(&mut register, &columns, row)).collect();
     let mut problems = register.problems();
-    if members.is_empty() && problems.is_empty() {
+    if members.is_empty() && problems.iter().all(|problem| problem.severity != Severity::Error) {
         let problem = Problem::of_file(shown, "expected one row for each party, found none");
         problems.push(problem.hint(format!("columns are {}", wording::list(&COLUMNS))));
     }
@@ -46,13 +48,13 @@ fn members(mut register: Register, shown: &str) -> Members {
     }
 }
 
-fn member(register: &mut Register, columns: &[(String, Place)], row: usize) -> MemberFile {
-    let mut member = MemberFile { place: Some(register.place_of_row(row)), ..MemberFile::default() };
-    for (at, (column, _)) in columns.iter().enumerate() {
-        let (at, text) = ((row, at), register.text(row, at));
-        match column.as_str() {
-            _ if text.is_empty() => {}
-            "name" => member.name = register.name(row, at.1),
+fn member(register: &mut Register, columns: &[(usize, &str)], row: usize) -> MemberFile {
+    let mut member =
+        MemberFile { name: register.member_name(row), place: Some(register.place_of_row(row)), ..MemberFile::default() };
+    for &(column, name) in columns {
+        let at = (row, column);
+        match name {
+            _ if is_missing(register.text(row, column)) => {}
             "attention" => member.attention = small(register, at, Rate::EXPECTED, attention),
             "context" => member.context = small(register, at, "a share between 0 and 1", share),
             "theta" => member.theta = small(register, at, "a number", |cell| Number::new(cell.parse().ok()?)),
@@ -64,9 +66,9 @@ fn member(register: &mut Register, columns: &[(String, Place)], row: usize) -> M
     member
 }
 
-/// What is never counted in thousands: as a scenario writes it, or as a spreadsheet does.
+/// Reads what is never counted in thousands, so that a comma comes before decimals.
 fn small<T>(register: &mut Register, at: (usize, usize), expected: &'static str, accept: fn(&str) -> Option<T>) -> Option<T> {
-    accept(register.text(at.0, at.1)).or_else(|| amount(register, at, expected, accept))
+    accept(&register.text(at.0, at.1).replacen(',', ".", 1)).or_else(|| amount(register, at, expected, accept))
 }
 
 fn amount<T>(register: &mut Register, at: (usize, usize), expected: &'static str, accept: fn(&str) -> Option<T>) -> Option<T> {
@@ -143,11 +145,14 @@ mod tests {
             ("name,tokens\nAda,30,5\nBo,20,7\n", "m.csv:2:1: expected 2 cells in this row, found 3, and the like in another row"),
             ("name,tokens\nAda,\"1,234\"\n", "m.csv:2:6: expected a number with one meaning, found `1,234`"),
             ("name,tokens\nAda,1.234\n", "m.csv:2:5: expected a number with one meaning, found `1.234`"),
-            ("name,tokens\nAda,1.23E+11\n", "m.csv:2:5: expected a number of at least 0, found `1.23E+11`"),
+            ("name,tokens\nAda,1.23E+11\n", "m.csv:2:5: `1.23E+11` may have been rounded by a spreadsheet"),
             ("name,tokens\nAda,12%\n", "m.csv:2:5: expected a number of at least 0, found `12%`"),
-            ("name,tokens\nAda,30\nBo,20\nTotal,50\n", "m.csv:4:7: expected a member in every row, found the sum of all above"),
-            ("name,tokens\nAda,30\nBo,20\n,50\n", "m.csv:4:2: expected a member in every row, found the sum of all above"),
-            ("name,tokens\nAda,30\nBo,20\nCy,50\n", "m.csv:4:4: `Cy` has as much as all above together"),
+            ("name,tokens\nAda,30\nBo,20\nTotal,50\n", "m.csv:4:1: `Total` is left out: it sums up other rows"),
+            ("name,tokens\nAda,30\nBo,20\n,50\n", "m.csv:4:2: `50` is left out: it sums up other rows"),
+            (
+                "name,tokens\nAda,30\nBo,20\nCy,50\n",
+                "m.csv:4:1: `Cy` equals the sum of the rows next to it, and counts as a member",
+            ),
             ("name,\nAda,30\n", "m.csv:2:1: expected 1 cells in this row, found 2"),
             ("name,,tokens\nAda,x,30\n", "m.csv:2:5: expected a name above every column, found `x` below none"),
             ("name,tokens\n\"Ada,30\nBo,20\n", "m.csv:2:1: expected a quote at the end of this cell, found none"),
@@ -159,11 +164,11 @@ mod tests {
     }
 
     #[test]
-    fn a_row_that_sums_up_others_is_refused_wherever_it_stands() {
+    fn a_row_that_is_labelled_as_a_sum_and_is_none_is_rejected() {
         for (text, place, row) in [
             ("name,tokens\nAda,30\nBo,20\nTotal,49\n", "4:1", "Total"),
-            ("name,tokens\nSumme:,50\nAda,30\nBo,20\n", "2:1", "Summe:"),
-            ("name,tokens\nAda,30\nSub-total (EUR),30\nBo,20\nCy,5\n", "3:1", "Sub-total (EUR)"),
+            ("name,tokens\nSumme:,51\nAda,30\nBo,20\n", "2:1", "Summe:"),
+            ("name,tokens\nAda,30\nSub-total (EUR),31\nBo,20\nCy,5\n", "3:1", "Sub-total (EUR)"),
             ("name,tokens\nAda,30\nBo,20\nAverage,25\nas of 1 May,\n", "4:1", "Average"),
             ("name\nAda\nBo\nTotal: 2\n", "4:1", "Total: 2"),
             ("No.,name,tokens\n1,Ada,30\nTotal,,31\n", "3:1", "Total"),
@@ -182,17 +187,12 @@ mod tests {
     #[test]
     fn what_may_be_left_out_is_left_out_with_a_word() {
         for (text, told) in [
-            (
-                "name,tokens\nAda,30\nBo,20\n* as of 1 May,\n",
-                "4:1: `* as of 1 May` has a name and nothing else, and counts as a member",
-            ),
+            ("name,tokens\nAda,30\nBo,20\n* as of 1 May,\n", "4:1: `* as of 1 May` is left out: it is a footnote"),
             ("name,tokens\nAda,30\nBo,20\n,49\n", "4:2: this row has no name, as others have, and counts as a member"),
             ("No.,name,tokens,email\n1,Ada,30,a@b\n", "1:1: `No.` and `email` are not read"),
             ("name,tokens,atention\nAda,30,1\n", "1:13: `atention` is not read"),
             ("nmae,tokens\nAda,30\n", "1:1: `nmae` is not read"),
             ("name,token\nAda,30\n", "1:6: unknown column `token`"),
-            ("name,votes\nAda,30\n", "1:6: unknown column `votes`"),
-            ("HolderAddress,Balance\n0x1,30\n", "1:1: unknown column `HolderAddress`"),
         ] {
             assert_eq!(said(text), Err(format!("m.csv:{told}")), "{text:?}");
         }

@@ -1,12 +1,25 @@
 //! A filled scenario as a file that people can read: one table a name, one line a setting.
 
-use super::file::ScenarioFile;
+use super::file::{MemberFile, ScenarioFile};
 use super::set::SETTINGS;
+use serde::Serialize;
 use toml_edit::{Array, ArrayOfTables, DocumentMut, InlineTable, Item, Table, Value};
 
 /// The whole scenario with every default written out.
-pub fn write(file: &ScenarioFile) -> String {
-    laid_out(inline(file))
+pub fn write(mut file: ScenarioFile) -> String {
+    // As a document tree, a member would take a kilobyte. One stays to keep the place of the list, which is written directly.
+    let lists = file.people.0.iter_mut().filter(|(_, group)| !group.members.is_empty());
+    let lists: Vec<(String, Vec<MemberFile>)> =
+        lists.map(|(name, group)| (name.clone(), std::mem::replace(&mut group.members, vec![MemberFile::default()]))).collect();
+    let mut document = inline(&file);
+    for (name, members) in lists {
+        let (mut text, mut list) = (String::new(), Array::new());
+        members.serialize(toml::ser::ValueSerializer::new(&mut text)).expect("every field has a form in the file format");
+        drop(members);
+        list.set_trailing(&text[1..text.len() - 1]);
+        document["people"][&name]["members"] = toml_edit::value(list);
+    }
+    laid_out(document)
 }
 
 /// The scenario as a document whose tables are all inline.
@@ -71,4 +84,26 @@ fn table(item: Item) -> Table {
     let mut table = table.into_table();
     table.set_implicit(false);
     table
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::scenario::{Document, read};
+
+    #[test]
+    fn members_are_written_as_the_document_tree_would_write_them() {
+        let text = r#"
+            schema = 1
+            question = "?"
+            horizon = "1 year"
+            [people.a]
+            archetype = "domain_expert"
+            decimals = 0
+            members = [{ name = "Zoë \"Z\" O'Neil\\", tokens = 1.5e-7, attention = "1 per week" }, { name = "a\r\nb", pledge = 2.5 },
+                       { name = "", context = 0.25, theta = -1e15, tokens = "123456789012345678901234567890" }]"#;
+        let (file, problems) = read::read(&Document::parse("", text).expect("it is TOML")).expect("it is a scenario");
+        assert_eq!((problems, file.people.0[0].1.members.len()), (Vec::new(), 3));
+        assert_eq!(write(file.clone()), laid_out(inline(&file)));
+    }
 }

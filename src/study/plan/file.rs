@@ -15,9 +15,9 @@ use super::axis::{Axis, Value};
 use super::design::{Design, MAX_AXES};
 use super::replicates::Replicates;
 use super::{analysis, copies, table};
-use folkmoot_model::input::{Limit, read_toml};
+use folkmoot_model::input::read_toml;
 use folkmoot_model::scenario::{
-    Document, Length, Node, Problem, Problems, Seed, Severity, entries, nearest_or_all, report, unreadable,
+    Document, Length, Node, Problem, Problems, Seed, Severity, doubtful, entries, nearest_or_all, report, unreadable,
 };
 use serde::Deserialize;
 use serde::de::IgnoredAny;
@@ -82,6 +82,8 @@ pub struct Section {
     pub axes: Vec<Axis>,
     /// The settings where a table lists them.
     pub rows: Option<Vec<Vec<Value>>>,
+    /// Warnings and notes on that table.
+    pub warnings: Vec<Problem>,
 }
 
 impl Section {
@@ -114,12 +116,8 @@ pub struct Experiment<'t> {
 /// # Errors
 /// When it cannot be read.
 pub fn text(path: &Path) -> Result<String, Problems> {
-    read_or(path, Limit::of_toml(path), "check the path; `folkmoot new --experiment` writes one to start from")
-}
-
-/// The text of a file; `hint` is for whoever names one that is not there.
-pub fn read_or(path: &Path, limit: Limit, hint: &str) -> Result<String, Problems> {
-    limit.read_text(path).map_err(|error| {
+    read_toml(path).map_err(|error| {
+        let hint = "check the path; `folkmoot new --experiment` writes one to start from";
         let problem = unreadable(&path.display().to_string(), &error);
         if error.kind() == ErrorKind::NotFound { problem.hint(hint).into() } else { problem.into() }
     })
@@ -137,7 +135,7 @@ impl<'t> Experiment<'t> {
     /// # Errors
     /// Everything that is wrong with it, each with its place; nothing of the scenario is looked at.
     pub fn read(path: &Path, shown: &'t str, text: &'t str, instead: Instead) -> Result<Experiment<'t>, Problems> {
-        let document = Document::parse(shown, text)?;
+        let mut document = Document::parse(shown, text)?;
         if !document.root.contains_key("scenario")
             && ["people", "bodies", "decisions"].iter().any(|key| document.root.contains_key(*key))
         {
@@ -157,8 +155,13 @@ impl<'t> Experiment<'t> {
         top.replicates = instead.replicates.map_or(top.replicates, Replicates::Fixed);
         let baseline = document.root.get("baseline").map(|node| analysis::said(&document, node)).transpose()?.unwrap_or_default();
         let folder = path.parent().unwrap_or(Path::new(""));
-        let levers = section(&document, "levers", folder)?;
-        let worlds = section(&document, "worlds", folder)?;
+        let levers = section(&mut document, "levers", folder)?;
+        let worlds = section(&mut document, "worlds", folder)?;
+        if let Some(axis) = worlds.axes.iter().find(|world| levers.axes.iter().any(|lever| lever.path == world.path)) {
+            let problem =
+                document.problem(Some(axis.span.clone()), format!("the path `{}` is both a lever and a world", axis.path));
+            return Err(problem.hint("keep it under `[levers]` if you can choose it, and under `[worlds]` if you cannot").into());
+        }
         Ok(Experiment {
             name: path.file_stem().map_or_else(String::new, |stem| stem.to_string_lossy().into_owned()),
             scenario: folder.join(top.scenario.get_ref()),
@@ -202,6 +205,13 @@ impl<'t> Experiment<'t> {
         }
     }
 
+    /// Returns the warnings and notes on the file and its tables.
+    pub fn warnings(&self) -> Vec<Problem> {
+        let mut warnings = [&self.levers, &self.worlds].map(|section| section.warnings.clone()).concat();
+        report::extend(&mut warnings, Severity::Warning, doubtful(&self.document));
+        warnings
+    }
+
     /// All axes: levers, then worlds.
     pub fn axes(&self) -> impl Iterator<Item = &Axis> + Clone {
         self.levers.axes.iter().chain(&self.worlds.axes)
@@ -215,7 +225,7 @@ const REPORT_EVERY: &str = "report_every";
 const NO_AXES: [(&str, &str); 2] =
     [("schema", "it says how the file is written"), ("replicates", "say `replicates` at the top of the experiment")];
 
-fn section(document: &Document, name: &str, folder: &Path) -> Result<Section, Problems> {
+fn section(document: &mut Document, name: &str, folder: &Path) -> Result<Section, Problems> {
     let Some(node) = document.root.get(name) else { return Ok(Section::default()) };
     if node.get_ref().as_table().is_none() {
         return Err(document.problem(Some(node.span()), format!("expected a table `[{name}]` of axes")).into());
@@ -233,6 +243,13 @@ fn section(document: &Document, name: &str, folder: &Path) -> Result<Section, Pr
         }
         axes(document, (key.get_ref(), key.span()), value, &mut section.axes, &mut problems);
     }
+    if let (Design::Table(file), true) = (&section.design, problems.is_empty()) {
+        if let Some(axis) = section.axes.first() {
+            let problem = document.problem(Some(axis.span.clone()), "a table has no axes beside it");
+            return Err(problem.hint("name the path in the table's header").into());
+        }
+        table::read(&folder.join(file), document, &mut section)?;
+    }
     for axis in &section.axes {
         if let Some((key, why)) = NO_AXES.iter().find(|(key, _)| *key == axis.path) {
             report::add(&mut problems, document.problem(Some(axis.span.clone()), format!("`{key}` cannot be varied")).hint(*why));
@@ -245,14 +262,6 @@ fn section(document: &Document, name: &str, folder: &Path) -> Result<Section, Pr
         Some(document.problem(Some(span), format!("the value `{}` is there twice", value.text)).hint("take one of the two out"))
     });
     report::extend(&mut problems, Severity::Error, repeated);
-    if let (Design::Table(file), true) = (&section.design, problems.is_empty()) {
-        if let Some(axis) = section.axes.first() {
-            let problem = document.problem(Some(axis.span.clone()), "a table has no axes beside it");
-            return Err(problem.hint("name the path in the table's header").into());
-        }
-        let span = section.span.clone().unwrap_or_default();
-        (section.axes, section.rows) = table::read(&folder.join(file), &span).map(|(axes, rows)| (axes, Some(rows)))?;
-    }
     if problems.is_empty() { Ok(section) } else { Err(Problems(problems)) }
 }
 

@@ -82,6 +82,8 @@ pub struct Plan {
     pub copies: [String; 2],
     /// The model version of its rows: this build's, unless stored shards of another model are merged.
     pub model_version: String,
+    /// Warnings and notes on the experiment, its scenario and their tables.
+    pub warnings: Vec<Problem>,
 }
 
 /// One setting of all axes before it is read.
@@ -109,13 +111,19 @@ impl Plan {
         let experiment = Experiment::read(path, &shown, &text, instead)?;
         refuse_two_seeds(&experiment, instead)?;
         let source = experiment.source()?;
-        let base = Scenario::load_of_any_size(&experiment.scenario, &experiment.edits(None));
+        let base = Scenario::load_of_any_size_with_warnings(&experiment.scenario, &experiment.edits(None));
         let place = |found: Problems| Problems(found.0.into_iter().map(|problem| experiment.placed(problem)).collect());
-        let base = base.map_err(place)?;
+        let (base, warnings) = base.map_err(place)?;
         let mut plan = Plan {
             name: experiment.name.clone(),
             question: experiment.top.question.clone(),
             axes: heads(&experiment, &base)?,
+            // A drafting error of the scenario may be one that the axes replace; what concerns reading it holds at every point.
+            warnings: experiment
+                .warnings()
+                .into_iter()
+                .chain(warnings.into_iter().filter(|warning| warning.flaw.is_none()))
+                .collect(),
             lists_worlds: !experiment.worlds.design.samples(),
             copies: copies::of(&text, &source, &base, &experiment),
             ..Plan::without_points(base, experiment.top.replicates.clone())
@@ -157,6 +165,7 @@ impl Plan {
             hash: String::new(),
             copies: [String::new(), String::new()],
             model_version: MODEL_VERSION.to_owned(),
+            warnings: Vec::new(),
         }
     }
 

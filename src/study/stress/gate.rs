@@ -11,6 +11,7 @@ use folkmoot_base::stats::Kind;
 use folkmoot_base::units::{Money, Ratio};
 use folkmoot_model::input;
 use folkmoot_model::scenario::Scenario;
+use folkmoot_model::scenario::{Document, doubtful};
 use serde::{Deserialize, Serialize};
 use std::path::Path;
 
@@ -80,7 +81,7 @@ impl Gate {
     /// # Errors
     /// When it cannot be read, is no list of limits, or has one that cannot fail or cannot be shown.
     pub fn read(path: &Path) -> Result<Gate, Error> {
-        let text = input::Limit::SMALL.read_text(path).map_err(|error| match input::TooLarge::of(&error) {
+        let text = input::read_toml(path).map_err(|error| match input::TooLarge::of(&error) {
             Some(size) => refusal(path, &size.found, &size.expected, size.hint),
             None => refusal(path, error.to_string(), "a file of limits", EXAMPLE),
         })?;
@@ -89,6 +90,11 @@ impl Gate {
             let (found, hint) = error.message().split_once('\n').unwrap_or((error.message(), EXAMPLE));
             refusal(format!("{}:{line}", path.display()).as_ref(), format!("this: {found}"), "a limit", hint)
         })?;
+        let shown = path.display().to_string();
+        if let Some(doubt) = Document::parse(&shown, &text).ok().and_then(|document| doubtful(&document).next()) {
+            let found = format!("that {}", doubt.message);
+            return Err(refusal(doubt.place().as_ref(), found, "a number with one meaning", doubt.hint.unwrap_or_default()));
+        }
         for (limit, n) in gate.limits.iter().zip(1..) {
             let refuse = |found: Ratio, expected| Err(refusal(path, format!("{found} in limit {n}"), expected, EXAMPLE));
             if limit.in_fewer_than.value() < 0.001 {

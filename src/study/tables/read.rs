@@ -69,14 +69,17 @@ fn broken(path: &Path, error: csv::Error) -> Error {
         csv::ErrorKind::Utf8 { .. } => format!("bytes that are no UTF-8{line}"),
         _ => return Error::io("read", path)(error.into()),
     };
-    refusal(path, found, "a table as `folkmoot` writes it", "make the table again")
+    let hint = "write the table again; another program's `runs.csv` needs one header line with `point`, `replicate`, `status` and a column for each metric";
+    refusal(path, found, "a table as `folkmoot` writes it", hint)
 }
 
 /// The problem of a column that is not there.
 pub fn no_column(path: &Path, name: &str, header: &[String]) -> Error {
     let known: Vec<&str> = header.iter().map(String::as_str).collect();
     let near = nearest_or_all(name, &known).filter(|hint| hint.starts_with("did"));
-    let hint = near.unwrap_or_else(|| "the columns that are needed stand in `folkmoot summarize --help`".to_owned());
+    let hint = near.unwrap_or_else(|| {
+        "`runs.csv` needs `point`, `replicate`, `status` and a column for each metric; see `folkmoot summarize --help`".to_owned()
+    });
     refusal(path, "none", format!("a column `{name}`"), hint)
 }
 

@@ -34,7 +34,10 @@ struct Report<'a> {
 /// # Errors
 /// What is wrong with the scenario, a metric, the folder or the machine.
 pub fn of_scenario(args: &Args) -> Result<ExitCode, Failure> {
-    let (scenario, numbers) = Scenario::load_with_parameters(&args.target, &scenario::with_seed(&args.sets, args.seed))?;
+    let edits = scenario::with_seed(&args.sets, args.seed);
+    // Only this way of loading reports warnings.
+    scenario::load(&args.target, &edits)?;
+    let (scenario, numbers) = Scenario::load_with_parameters(&args.target, &edits)?;
     let assumptions: Vec<Parameter> = numbers.into_iter().filter(|said| args.all || !said.by_author).collect();
     if assumptions.is_empty() {
         let (place, found) = (args.target.display().to_string(), "none, its author set them all");

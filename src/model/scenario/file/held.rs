@@ -46,6 +46,19 @@ impl TokenAmount {
         }
     }
 
+    /// The inverse of [`TokenAmount::in_parts`].
+    pub fn from_parts(mut digits: BigUint, mut places: u32) -> TokenAmount {
+        while places > 0 && &digits % 10_u8 == BigUint::ZERO {
+            (digits, places) = (digits / 10_u8, places - 1);
+        }
+        TokenAmount { digits, places }
+    }
+
+    /// Returns the number of decimal places.
+    pub fn places(&self) -> u32 {
+        self.places
+    }
+
     /// Whether nothing stands behind the point.
     pub fn is_whole(&self) -> bool {
         self.places == 0

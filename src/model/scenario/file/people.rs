@@ -97,10 +97,14 @@ people! {
         /// Whom members trust to vote for them where a vote has a `delegation`; the first that fits counts. Default: nobody.
         #[serde(default, skip_serializing_if = "Vec::is_empty")]
         pub trusts: Vec<Trust<String>>,
-        /// A CSV file beside the scenario with one row per party: columns `name`, `attention`, `context`, `theta`, `pledge`,
-        /// `tokens`; an empty cell falls back to the group.
+        /// A CSV, `.xlsx` or `.ods` file beside the scenario with one row per party: columns `name`, `attention`, `context`, `theta`,
+        /// `pledge`, `tokens`, or the usual names of exports, such as `Balance`; an empty cell falls back to the group.
         #[serde(skip_serializing_if = "Option::is_none")]
         pub table: Option<String>,
+        /// What the `table` calls its columns, as in `columns = { tokens = "Balance" }`; `"none"` reads no such column. Absent: they are
+        /// recognised by their names.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub columns: Option<ColumnsFile>,
         /// Its parties one by one, as a `table` would have them.
         #[serde(default, skip_serializing_if = "Vec::is_empty")]
         pub members: Vec<MemberFile>,
@@ -189,6 +193,24 @@ pub struct Trust<G = GroupId> {
     /// Kinds of decision. Default: all.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub kinds: Vec<String>,
+}
+
+/// The headings of the columns of a table of members.
+#[derive(Clone, Debug, Default, Deserialize, Serialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct ColumnsFile {
+    /// The column of names or addresses.
+    pub name: Option<String>,
+    /// The column of attention.
+    pub attention: Option<String>,
+    /// The column of context.
+    pub context: Option<String>,
+    /// The column of thresholds for objecting.
+    pub theta: Option<String>,
+    /// The column of money pledged.
+    pub pledge: Option<String>,
+    /// The column of voting tokens.
+    pub tokens: Option<String>,
 }
 
 /// One party of a group.

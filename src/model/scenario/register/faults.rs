@@ -68,6 +68,11 @@ impl Faults {
         }
     }
 
+    /// Returns whether the next fault of this kind would be listed.
+    pub fn keeps(&self, kind: Option<&'static str>) -> bool {
+        kind.and_then(|kind| self.counts.get(kind)).is_none_or(|count| *count < TOLD)
+    }
+
     /// Returns the faults as problems, in the order in which they were found.
     pub fn problems(&self, n_rows: usize) -> Vec<Problem> {
         let (mut alike, mut problems) = (self.counts.clone(), Vec::new());

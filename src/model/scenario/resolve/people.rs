@@ -212,8 +212,8 @@ impl Resolver<'_, '_> {
     /// What is wrong with single members: names, and how their tokens are told.
     fn check_members(&mut self, name: &str, group: &GroupFile) {
         let listed = group.members.iter().all(|row| row.place.is_none());
-        let names: Vec<&str> = group.members.iter().map(|row| row.name.as_str()).collect();
-        let twice = if listed { repeated(&names) } else { Vec::new() };
+        let names: Vec<&str> = group.members.iter().filter(|_| listed).map(|row| row.name.as_str()).collect();
+        let twice = repeated(&names);
         if let Some((first, again)) = twice.first().copied() {
             let message = format!("expected every name once, found `{}` as member {} and {}", names[again], first + 1, again + 1);
             self.error_in_row((name, again, &group.members[again]), "name", and_alike(message, twice.len() - 1), NAMED_TWICE);
@@ -239,7 +239,10 @@ impl Resolver<'_, '_> {
     /// Warns of names that stand in two groups: whoever is meant, they are two parties.
     fn check_doubles(&mut self) {
         let file = self.file;
-        let groups = file.people.0.iter();
+        let groups = file.people.0.iter().filter(|(_, group)| !group.members.is_empty());
+        if groups.clone().count() < 2 {
+            return;
+        }
         let rows: Vec<_> =
             groups.flat_map(|(name, group)| group.members.iter().enumerate().map(|(at, row)| (name.as_str(), at, row))).collect();
         let names: Vec<&str> = rows.iter().map(|row| row.2.name.as_str()).collect();

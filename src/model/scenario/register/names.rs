@@ -1,0 +1,144 @@
+//! Who is listed: the same name or address twice, addresses that nobody controls, and rows that name nobody.
+
+use super::grid::is_blank;
+use super::heads::{ADDRESSES, is_listed, key};
+use super::{NAMED_TWICE, Register};
+use crate::scenario::problem::Severity;
+use std::collections::BTreeMap;
+use unicode_normalization::UnicodeNormalization;
+
+/// What is expected of a row.
+pub(super) const MEMBER: &str = "a member in every row";
+
+/// Pairs of places with the same name: the first, and each later one. Names that differ only in blanks, letter case, Unicode form or
+/// the prefix of an address are the same. An empty name equals no other.
+pub fn repeated(names: &[&str]) -> Vec<(usize, usize)> {
+    let mut keys: Vec<(String, usize)> =
+        names.iter().map(|name| normalised(name)).zip(0..).filter(|(_, at)| !names[*at].is_empty()).collect();
+    keys.sort_unstable();
+    let groups = keys.chunk_by(|one, other| one.0 == other.0);
+    let mut pairs: Vec<(usize, usize)> =
+        groups.flat_map(|group| group[1..].iter().map(|(_, again)| (group[0].1, *again))).collect();
+    pairs.sort_unstable_by_key(|(_, again)| *again);
+    pairs
+}
+
+fn normalised(name: &str) -> String {
+    if name.bytes().all(|byte| byte.is_ascii_graphic()) {
+        return hex_digits(name).filter(|digits| digits.len() == 40).unwrap_or(name).to_ascii_lowercase();
+    }
+    let visible: String = name.chars().filter(|c| c.is_whitespace() || !is_blank(*c)).nfkc().collect();
+    visible.to_lowercase().split_whitespace().collect::<Vec<_>>().join(" ")
+}
+
+/// Returns the digits of a hexadecimal address: `0xAb12`, or with a chain before it, `eth:0xAb12`.
+fn hex_digits(text: &str) -> Option<&str> {
+    let address = text.rsplit(':').next()?;
+    let digits = address.strip_prefix("0x").or(address.strip_prefix("0X"))?;
+    (!digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_hexdigit())).then_some(digits)
+}
+
+/// Returns whether tokens are sent to an address in order to destroy them.
+fn is_burn_address(text: &str) -> bool {
+    let is_burnt = |digits: &str| {
+        let digits = digits.to_ascii_lowercase();
+        digits.starts_with("dead0000") || digits.len() >= 40 && ["", "dead"].contains(&digits.trim_start_matches('0'))
+    };
+    hex_digits(text).is_some_and(is_burnt) || text.starts_with("1nc1nerator1111")
+}
+
+impl Register {
+    /// Rejects names and addresses that appear twice, and warns of burn addresses.
+    pub fn check_names(&mut self, column: usize) {
+        self.check_repeats(column, "name", |_| true);
+        // An `address` beside the names may be a postal one, which members can share.
+        let addresses = self.address_column().filter(|at| *at != column);
+        addresses.into_iter().for_each(|at| self.check_repeats(at, "address", |cell| hex_digits(cell).is_some()));
+        for (row, at) in (0..self.n_rows()).flat_map(|row| addresses.into_iter().chain([column]).map(move |at| (row, at))) {
+            if is_burn_address(self.text(row, at)) {
+                let message = format!("`{}` is a burn address, which cannot vote, and counts as a member", self.text(row, at));
+                self.report(Some("burn"), Severity::Warning, self.place(row, at), message, "remove the row");
+            }
+        }
+    }
+
+    fn check_repeats(&mut self, column: usize, what: &str, counts: fn(&str) -> bool) {
+        let cells: Vec<&str> =
+            (0..self.n_rows()).map(|row| self.text(row, column)).map(|cell| if counts(cell) { cell } else { "" }).collect();
+        for (first, again) in repeated(&cells) {
+            // A list of transfers instead of holders repeats most names, and only a few are shown.
+            let line = if self.faults.keeps(Some("once")) { self.line(first) } else { 0 };
+            let message = format!("expected every {what} once, found `{}` again, as in line {line}", self.text(again, column));
+            self.report(Some("once"), Severity::Error, self.place(again, column), message, NAMED_TWICE);
+        }
+    }
+
+    pub(super) fn address_column(&self) -> Option<usize> {
+        (0..self.columns.len()).find(|at| is_listed(ADDRESSES, &key(self.heading(*at))))
+    }
+
+    /// Returns the name of a row's member: its `name`, else its address. Members whose profiles differ are told apart by them.
+    pub fn member_name(&self, row: usize) -> String {
+        let mut names = self.name_columns.iter().map(|at| self.name(row, *at));
+        let name = names.find(|name| !name.is_empty()).unwrap_or_default();
+        match self.profiles.filter(|_| self.namesakes.binary_search(&row).is_ok()) {
+            Some(at) => format!("{name} ({})", self.text(row, at).rsplit('/').next().unwrap_or_default()),
+            None => name,
+        }
+    }
+
+    /// Open Collective lists a profile once for each of its roles and tiers, and calls many donors `Guest`. Keeps the row of each
+    /// profile with the largest total, and finds the namesakes among the rest.
+    pub(super) fn merge_profiles(&mut self, name: usize, profile: usize, total: usize) {
+        let amount = |row: usize| self.plain(self.text(row, total)).and_then(|number| number.parse().ok()).unwrap_or(0.0);
+        let mut kept: BTreeMap<&str, usize> = BTreeMap::new();
+        for row in 0..self.n_rows() {
+            let best = kept.entry(self.text(row, profile)).or_insert(row);
+            if amount(row) > amount(*best) {
+                *best = row;
+            }
+        }
+        let again: Vec<usize> = (0..self.n_rows())
+            .filter(|row| !self.text(*row, profile).is_empty() && kept[self.text(*row, profile)] != *row)
+            .collect();
+        let hint = "of the rows of one profile, that with the largest total counts";
+        self.leave_out(&again, "repeats the profile of another row", hint);
+        let names: Vec<&str> = (0..self.n_rows()).map(|row| self.text(row, name)).collect();
+        let mut namesakes: Vec<usize> = repeated(&names).into_iter().flat_map(<[usize; 2]>::from).collect();
+        namesakes.sort_unstable();
+        (self.profiles, self.namesakes) = (Some(profile), namesakes);
+    }
+
+    /// Reports rows that have only a name or no name, where most rows have both.
+    pub(super) fn check_incomplete(&mut self, name: Option<usize>) {
+        let rows = || 0..self.n_rows();
+        let bare: Vec<bool> = rows().map(|row| self.figures.iter().all(|at| self.text(row, *at).is_empty())).collect();
+        let is_nameless =
+            |row| name.is_some_and(|name| self.name_columns.iter().chain([&name]).all(|at| self.text(row, *at).is_empty()));
+        let nameless: Vec<bool> = rows().map(is_nameless).collect();
+        let [few_bare, few_nameless] = [&bare, &nameless].map(|rows| 2 * rows.iter().filter(|row| **row).count() <= rows.len());
+        for row in (0..bare.len()).filter(|row| bare[*row] || nameless[*row]) {
+            let column = self.label_column(row, name);
+            let (place, text) = (self.place(row, column), self.text(row, column));
+            if bare[row] && (nameless[row] || (name.is_none() && !self.figures.is_empty())) {
+                let (message, hint) =
+                    (format!("expected {MEMBER}, found only `{text}`"), "take the row out if it is a note, else say who it is");
+                self.report(Some(MEMBER), Severity::Error, place, message, hint);
+            } else if bare[row] && few_bare {
+                let message = format!("`{text}` has a name and nothing else, and counts as a member");
+                let hint = "take the row out if it is a note; a member gets what its group has";
+                self.report(Some("bare"), Severity::Warning, place, message, hint);
+            } else if nameless[row] && few_nameless {
+                let message = "this row has no name, as others have, and counts as a member".to_owned();
+                let hint = "take the row out if it sums up others, else name the member";
+                self.report(Some("nameless"), Severity::Warning, place, message, hint);
+            }
+        }
+    }
+
+    /// Returns the column that says what a row is: its name, or else its first cell that is not blank.
+    pub(super) fn label_column(&self, row: usize, name: Option<usize>) -> usize {
+        let others = (0..self.columns.len()).filter(|at| !self.is_ignored(*at));
+        name.into_iter().chain(others).find(|at| !self.text(row, *at).is_empty()).unwrap_or(0)
+    }
+}
