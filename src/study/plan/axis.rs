@@ -9,7 +9,7 @@
 //! ```
 
 use super::between::{self, Between};
-use folkmoot_model::scenario::{Distribution, Document, Law, NONE, Node, Number, Positive, Problems};
+use folkmoot_model::scenario::{Distribution, Document, Law, NONE, Node, Number, Positive, Problems, quantity};
 use serde::Deserialize;
 use std::ops::Range;
 use toml::de::{DeTable, DeValue, ValueDeserializer};
@@ -109,6 +109,7 @@ impl Axis {
     pub fn at(&self, place: f64, above: &[Value]) -> Result<Value, String> {
         match &self.levels {
             Domain::Listed(values) => Ok(at(place, values)),
+            Domain::Drawn(Distribution::Uniform { low, high }, form) if form.whole => Ok(form.uniform([*low, *high], place)),
             Domain::Drawn(law, form) => Ok(form.value(law.quantile(place))),
             Domain::Between(between) => between.at(place, above),
         }
@@ -145,6 +146,15 @@ pub struct Form {
 }
 
 impl Form {
+    /// Returns the value at a place between 0 and 1 of a uniform distribution. All whole numbers within the bounds are equally likely.
+    pub(super) fn uniform(&self, [low, high]: [f64; 2], place: f64) -> Value {
+        let (first, last) = ((low - 1e-9).ceil(), (high + 1e-9).floor());
+        match self.whole && first <= last {
+            true => self.value((first + ((last - first + 1.0) * place).floor()).min(last)),
+            false => self.value(low + (high - low) * place),
+        }
+    }
+
     /// A number as the scenario would say it.
     pub fn value(&self, number: f64) -> Value {
         let number = if self.whole { number.round() } else { number };
@@ -176,6 +186,18 @@ fn spread(document: &Document, node: &Node, table: &DeTable, above: &[Axis]) -> 
     let worded = |error: toml::de::Error| Problems::from(document.worded(&error, Some(node.span())));
     let part = |table| ValueDeserializer::from(toml::Spanned::new(node.span(), DeValue::Table(table)));
     let form = Form::deserialize(part(written)).map_err(worded)?;
+    let range = |bounds, unit| {
+        let hint = "`{ from = 1, to = 5, step = 2 }` stands for 1, 3 and 5";
+        let values = stepped(bounds, unit).map_err(|message| document.problem(Some(node.span()), message).hint(hint))?;
+        Ok(Domain::Listed(values.map(|value| Value { span: Some(node.span()), ..value }).collect()))
+    };
+    match with_units(&rest).filter(|_| form.unit.is_none()).as_ref().map(|(numbers, unit)| (&numbers[..], Some(unit.clone()))) {
+        Some((&[from, to, step], unit)) if step > 0.0 => return range([from, to, step], unit),
+        Some((&[low, high], unit)) if low <= high => {
+            return Ok(Domain::Drawn(Distribution::Uniform { low, high }, Form { unit, ..form }));
+        }
+        _ => {}
+    }
     if between::refers(&rest) {
         return Between::read(document, node, &rest, form, above).map(Domain::Between);
     }
@@ -185,10 +207,27 @@ fn spread(document: &Document, node: &Node, table: &DeTable, above: &[Axis]) -> 
         return Ok(Domain::Drawn(law, form));
     }
     let Steps { from, to, step } = Steps::deserialize(part(rest)).map_err(worded)?;
-    let values = stepped([from.0, to.0, step.0], form.unit).map_err(|message| {
-        document.problem(Some(node.span()), message).hint("`{ from = 1, to = 5, step = 2 }` stands for 1, 3 and 5")
-    })?;
-    Ok(Domain::Listed(values.map(|value| Value { span: Some(node.span()), ..value }).collect()))
+    range([from.0, to.0, step.0], form.unit)
+}
+
+/// Reads a range or a uniform distribution whose numbers each have a unit: `{ from = "1 day", to = "1 week", step = "2 days" }`. Returns
+/// the numbers in the smallest of their units, and that unit.
+fn with_units(table: &DeTable) -> Option<(Vec<f64>, String)> {
+    let nodes: Vec<&Node> = match table.get("uniform") {
+        Some(bounds) => bounds.get_ref().as_array().filter(|bounds| bounds.len() == 2 && table.len() == 1)?.iter().collect(),
+        None => ["from", "to", "step"].iter().map(|key| table.get(*key).filter(|_| table.len() == 3)).collect::<Option<_>>()?,
+    };
+    let texts: Vec<&str> = nodes.into_iter().map(|node| node.get_ref().as_str()).collect::<Option<_>>()?;
+    let units = texts.iter().map(|text| text.trim_start_matches(|c: char| c.is_ascii_digit() || "._ ".contains(c)).to_owned());
+    let sized = |unit: String| Some((quantity(&Form { whole: false, unit: Some(unit.clone()) }.value(1.0).shown())?, unit));
+    let ((scale, size), unit) = units.filter_map(sized).max_by(|one, other| other.0.1.total_cmp(&one.0.1))?;
+    let in_unit = |text: &&str| quantity(text).filter(|(other, _)| *other == scale).map(|(_, number)| rounded(number / size));
+    Some((texts.iter().map(in_unit).collect::<Option<_>>()?, unit))
+}
+
+/// Rounds to twelve decimal places, so that sums such as 0.1 + 0.2 read as a person wrote them.
+fn rounded(number: f64) -> f64 {
+    format!("{number:.12}").parse().unwrap_or(number)
 }
 
 /// The values from low to high in steps.
@@ -200,8 +239,6 @@ pub(super) fn stepped([low, high, step]: [f64; 3], unit: Option<String>) -> Resu
     if !(-1e-9..MOST).contains(&steps) {
         return Err(format!("expected up to {MOST} steps from low to high, found {steps:.1}"));
     }
-    // Twelve digits: sums such as 0.1 + 0.2 read as a person wrote them.
-    let rounded = |number: f64| format!("{number:.12}").parse::<f64>().unwrap_or(number);
     let form = Form { whole: false, unit };
     Ok((0..=(steps + 1e-9) as u32).map(move |n| form.value(rounded(low + f64::from(n) * step))))
 }
@@ -231,6 +268,18 @@ mod tests {
         assert_eq!(texts("{ from = 1, to = 5, step = 2 }"), ["1", "3", "5"]);
         assert_eq!(texts("{ from = 0.1, to = 0.3, step = 0.1 }"), ["0.1", "0.2", "0.3"]);
         assert_eq!(texts("{ from = 1, to = 3, step = 2, unit = \"days\" }"), ["\"1 days\"", "\"3 days\""]);
+        assert_eq!(texts("{ from = '1 day', to = '1 week', step = '3 days' }"), ["\"1 days\"", "\"4 days\"", "\"7 days\""]);
+        assert_eq!(texts("{ from = '10%', to = '30%', step = '10%' }"), ["\"10%\"", "\"20%\"", "\"30%\""]);
+    }
+
+    #[test]
+    fn whole_numbers_of_a_uniform_distribution_are_equally_likely() {
+        for bounds in ["[1, 3]", "[0.5, 3.5]", "[0.2, 3.9]"] {
+            let axis = read(&format!("{{ uniform = {bounds}, whole = true }}")).expect("it is an axis");
+            let drawn: Vec<String> =
+                (0..300).map(|n| axis.at((f64::from(n) + 0.5) / 300.0, &[]).expect("a value").text).collect();
+            assert_eq!(["1", "2", "3"].map(|value| drawn.iter().filter(|text| *text == value).count()), [100; 3], "{bounds}");
+        }
     }
 
     #[test]

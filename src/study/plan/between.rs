@@ -58,7 +58,10 @@ impl Between {
         let step = match step {
             None => None,
             Some(step) => {
-                let refused = || wrong(step, "expected a step above 0".to_owned());
+                let refused = || {
+                    wrong(step, "expected a step above 0".to_owned())
+                        .hint("write a plain number, and its unit as in `unit = \"days\"`")
+                };
                 Some(plain(step).filter(|step| *step > 0.0).ok_or_else(refused)?)
             }
         };
@@ -81,8 +84,7 @@ impl Between {
         if self.step.is_some() {
             return Ok(at(place, &self.values(above)?));
         }
-        let [low, high] = self.bounds(above)?;
-        Ok(self.form.value(low + (high - low) * place))
+        Ok(self.form.uniform(self.bounds(above)?, place))
     }
 
     /// All its values, where the axes above have these; none for an axis without a step.
