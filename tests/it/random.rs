@@ -622,13 +622,21 @@ fn adversary(c: &mut Choices, text: &mut String, cast: &Cast) {
     *text += &c.maybe(0.5, |c| format!("drained_above = {}", c.pick(&["0", "0.1", "1"])));
 }
 
-/// Runs the first replicate to its horizon and looks at every metric; an error says what is wrong.
+/// Runs the first replicate to its horizon and looks at every metric; an error says what is wrong. A twin that reports every day and
+/// has no observer must have the same events and course.
 fn run(text: &str) -> Result<(), String> {
     let scenario = Scenario::parse("random", text).map_err(|problems| problems.render(false))?;
     let mut sim = Simulation::new(&scenario, 0);
     let mut record = Record::new(&scenario);
-    while sim.step() {
+    let sets = [("report_every", "1 day"), ("warm_up", "0 days")].map(|(path, value)| (path.to_owned(), value.to_owned()));
+    let (daily, _) = Scenario::parse_with("random", text, &sets).map_err(|problems| problems.render(false))?;
+    let mut twin = Simulation::new(&daily, 0);
+    let course = |sim: &Simulation| sim.world().course().map(f64::to_bits);
+    while sim.step() && twin.step() {
         record.observe(sim.world(), sim.events());
+        if sim.events() != twin.events() || course(&sim) != course(&twin) {
+            return Err(format!("reporting changes tick {}", sim.world().now().0));
+        }
     }
     for metric in Columns::of(&scenario).all() {
         let Some(value) = metric.value(&record) else { continue };

@@ -65,6 +65,9 @@ impl World<'_> {
             *withheld = if planned > 0.0 { (1.0 - (coming - *withheld) / planned).clamp(0.0, 1.0) } else { 0.0 };
         }
         self.sway.dependency = dependency;
+        if !leans {
+            return;
+        }
         let deference = law.deference.value();
         let total: f64 = self.sway.dependency.iter().sum::<f64>() * deference;
         let scale = if total > 1.0 { deference / total } else { deference };
