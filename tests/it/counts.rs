@@ -64,3 +64,12 @@ fn delegated_votes_do_not_end_a_vote_that_members_can_still_turn() {
         assert_eq!((0..60).map(|replicate| first_outcome(early, replicate)).collect::<Vec<_>>(), full, "{early}");
     }
 }
+
+#[test]
+fn pending_proposals_do_not_push_the_course_past_their_target() {
+    let text =
+        board("vote = { body = \"board\", period = \"7 days\" }", "count = 5\nstake = 0\nattention = 1000\nexit_threshold = -99");
+    let text = text.replace("\"1 per week\"", "5\nmerit = 2").replace("size = 1000", "size = 1");
+    let (_, [distance, decisions]) = run(&text, 0, ["purpose_distance", "decisions_grants"]);
+    assert!(decisions > Some(500.0) && distance < Some(1.0), "{distance:?} after {decisions:?} decisions");
+}

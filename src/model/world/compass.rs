@@ -1,6 +1,6 @@
 //! Course and purpose: the one moves when something is carried out, the other drifts.
 
-use super::World;
+use super::{Proposals, World};
 use crate::scenario::Scenario;
 use folkmoot_base::units::{Point, distance_squared, moved};
 
@@ -40,6 +40,13 @@ impl Compass {
 }
 
 impl World<'_> {
+    /// Returns a proposal's step from the present course. It still aims at the same target, so proposals that were pending together
+    /// cannot overshoot it.
+    pub(in crate::world) fn step_now(&self, row: usize) -> Point {
+        let Proposals { step, pull, origin, .. } = &self.proposals;
+        std::array::from_fn(|axis| step[row][axis] - pull[row] * (self.compass.course[axis] - origin[row][axis]))
+    }
+
     /// Takes a step in the space of courses.
     pub(in crate::world) fn move_course(&mut self, step: &Point) {
         self.compass.course = moved(&self.compass.course, step);

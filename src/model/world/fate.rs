@@ -17,10 +17,11 @@ impl World<'_> {
                 self.events.push(Event::Voided(proposal));
                 self.decide(proposal, Outcome::Rejected);
             } else if self.fund(proposal) {
-                let step = self.proposals.step[proposal.idx()];
+                let row = proposal.idx();
+                let step = self.step_now(row);
+                (self.proposals.step[row], self.proposals.origin[row]) = (step, *self.compass.course());
                 let gain = self.compass.worth_of(&step);
                 self.move_course(&step);
-                let row = proposal.idx();
                 self.proposals.delivered[row] = self.proposals.merit[row] + gain;
                 self.climate.stir();
                 self.decide(proposal, Outcome::Executed);

@@ -37,8 +37,12 @@ columns! {
         loss: f64,
         /// Risk that a reader sees.
         risk: f64,
-        /// Where it moves the course.
+        /// How it moves the course from `origin`.
         step: Point,
+        /// The share of the way to its target that the step covers, 0 to 1.
+        pull: f64,
+        /// The course on the day of its submission, and then on that of its execution.
+        origin: Point,
         /// Worth for the purpose at submission, units of merit: good above 0, harmful below. Hidden from agents.
         worth: f64,
         /// What everybody sees of it once the work is done, with the course and step of the day on which it was carried out: what was

@@ -122,6 +122,7 @@ impl<'s> SideBySide<'s> {
             size: 0.0,
             risk: 0.0,
             step: Point::default(),
+            pull: 0.0,
             shared_error: 0.0,
         };
         world.submit(&idea, Money(0), false);

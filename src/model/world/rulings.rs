@@ -142,7 +142,7 @@ impl World<'_> {
         let World { proposals, compass, ideals, .. } = self;
         let (course, purpose) = (compass.course(), compass.purpose());
         let at = self.standings[slot.idx()].proposal.idx();
-        let ahead = moved(course, &proposals.step[at]);
+        let ahead = moved(course, &self.step_now(at));
         let leads_away = distance_squared(&ahead, purpose) > distance_squared(course, purpose);
         objection::Objection {
             harms: proposals.worth[at] < 0.0,

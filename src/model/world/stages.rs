@@ -208,6 +208,7 @@ impl<'s> World<'s> {
             Step::Revise(stage, takes) => {
                 self.proposals.revisions[at] += 1;
                 self.proposals.step[at].iter_mut().for_each(|axis| *axis *= CONCESSION);
+                self.proposals.pull[at] *= CONCESSION;
                 self.climate.forget_objections(proposal);
                 self.events.push(Event::Revised(proposal));
                 self.queues.join(proposal, stage, next + takes);

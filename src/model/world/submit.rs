@@ -88,6 +88,8 @@ pub struct Idea {
     /// Where it would move the course.
     pub step: Point,
     pub(in crate::world) shared_error: f64,
+    /// The share of the way to its target that the step covers, 0 to 1.
+    pub(in crate::world) pull: f64,
 }
 
 impl Idea {
@@ -96,6 +98,7 @@ impl Idea {
         self.cost = Money((self.cost.0 as f64 * factor) as u64);
         self.size *= factor;
         self.step.iter_mut().for_each(|axis| *axis *= factor);
+        self.pull *= factor;
         self
     }
 }
@@ -144,13 +147,14 @@ impl World<'_> {
             None => ideals.of(proposer),
         };
         let reach = math::sqrt(size);
+        let pull = (reach * scenario.space.step_share.value()).min(1.0);
         let mut step = Point::default();
         for axis in 0..scenario.space.axes as usize {
             let noise = match scenario.space.step_noise.0 {
                 sd if sd > 0.0 => sd * math::normal_quantile(draw(axes::STEP[axis])),
                 _ => 0.0,
             };
-            step[axis] = reach * (scenario.space.step_share.value() * (target[axis] - compass.course()[axis]) + noise);
+            step[axis] = pull * (target[axis] - compass.course()[axis]) + reach * noise;
         }
         Some(Idea {
             source: id,
@@ -162,6 +166,7 @@ impl World<'_> {
             size,
             risk: source.risk.drawn(|| draw(Purpose::Risk)).max(0.0),
             step,
+            pull,
             shared_error: match scenario.organisation.vigilance.shared_error.num {
                 0 => 0.0,
                 _ => math::normal_quantile(draw(Purpose::SharedError)),
@@ -206,6 +211,8 @@ impl World<'_> {
         table.loss.push(loss);
         table.risk.push(idea.risk);
         table.step.push(idea.step);
+        table.pull.push(idea.pull);
+        table.origin.push(*self.compass.course());
         table.worth.push(worth);
         table.submitted.push(self.now);
         table.delivered.push(0.0);

@@ -106,7 +106,7 @@ impl<'w> View<'w> {
             asks: self.world.stage(slot).mechanism.asks(),
             may_veto: standing.sitting.takes_vetoes,
             standing,
-            ahead: moved(compass.course(), &proposals.step[at]),
+            ahead: moved(compass.course(), &self.world.step_now(at)),
             risk: proposals.risk[at],
             merit: proposals.merit[at],
             loss: proposals.loss[at],

@@ -201,6 +201,7 @@ impl World<'_> {
             size: cost.major() / self.scenario.value.size_one(),
             risk: source.risk.drawn(|| draw(Purpose::Risk)).max(0.0),
             step: Point::default(),
+            pull: 0.0,
             shared_error: math::normal_quantile(draw(Purpose::SharedError)),
         };
         Some(self.submit(&idea, diverted, true))
