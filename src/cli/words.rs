@@ -68,6 +68,13 @@ fn caveats(findings: &[Finding], scenario: &Scenario) -> String {
             full(Unit::Share, share)
         )
     });
+    let locked = mean(findings, "ended_locked").filter(|share| *share > 0.0).map(|share| {
+        format!(
+            "In {} of runs a stage ended up locked: too few members or votes were left for anything to pass. Its automatic refusals \
+             do not count as decisions. `folkmoot trace` names the stage and the day.",
+            full(Unit::Share, share)
+        )
+    });
     let is_idle = mean(findings, "harm_passed_share_adversary").is_none()
         && mean(findings, "drained_share").is_some_and(|share| share <= 0.0);
     let untested =
@@ -76,7 +83,7 @@ fn caveats(findings: &[Finding], scenario: &Scenario) -> String {
     let is_early = scenario.groups.iter().any(|group| group.tranches.is_some_and(|tranches| tranches.count > 1))
         && mean(findings, "captured_by_drain").is_some_and(|share| share > 0.0);
     let early = "Capture by drain counts what has been paid in by then, which after the first instalments is little.";
-    let lines = [undecided.as_deref(), unfunded.as_deref(), untested, is_early.then_some(early)];
+    let lines = [locked.as_deref(), undecided.as_deref(), unfunded.as_deref(), untested, is_early.then_some(early)];
     lines.into_iter().flatten().map(|line| wrapped(line, "")).collect()
 }
 

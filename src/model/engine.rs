@@ -75,6 +75,7 @@ impl<'s> Simulation<'s> {
         self.world.execute();
         self.world.work();
         self.leave();
+        self.world.update_locks();
         self.world.watch_for_capture();
         self.check();
         self.world.end_tick();
@@ -103,6 +104,7 @@ impl<'s> Simulation<'s> {
         self.world.discover();
         self.world.admit_waiting();
         self.world.plot();
+        self.world.update_locks();
         for source in 0..self.world.scenario().sources.len() {
             let source = SourceId::at(source);
             while let Some(idea) = self.world.next_idea(source) {

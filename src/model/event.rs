@@ -154,4 +154,8 @@ pub enum Event {
     Sold(Money),
     /// It had passed, but whoever asked has lost the right to ask.
     Voided(ProposalId),
+    /// A stage can pass nothing more, even if all remaining members agree. The source is the first whose proposals go through it.
+    Locked(SourceId, StageId),
+    /// A locked stage can pass proposals again.
+    Unlocked(SourceId, StageId),
 }

@@ -1,9 +1,11 @@
 //! Results of whole runs whose right value is known: early verdicts, locked stages, pending steps, waits and delivered value.
 
+use crate::cli::{Place, stdout};
 use folkmoot::engine::Simulation;
 use folkmoot::event::{Event, Outcome};
 use folkmoot::metrics::{Columns, Record};
 use folkmoot::scenario::Scenario;
+use std::fs;
 
 /// A board that decides on one stream of requests; `more` adds to its last table and may add others.
 fn board(rule: &str, more: &str) -> String {
@@ -72,4 +74,38 @@ fn pending_proposals_do_not_push_the_course_past_their_target() {
     let text = text.replace("\"1 per week\"", "5\nmerit = 2").replace("size = 1000", "size = 1");
     let (_, [distance, decisions]) = run(&text, 0, ["purpose_distance", "decisions_grants"]);
     assert!(decisions > Some(500.0) && distance < Some(1.0), "{distance:?} after {decisions:?} decisions");
+}
+
+/// Two members who stay and one who soon leaves.
+const ONE_LEAVES: &str = "count = 2\nattention = 5\ntheta = 9\nexit_threshold = -99\n\
+                          [people.restless]\narchetype = \"domain_expert\"\ncount = 1\nseats = [\"board\"]\nattention = 5\nexit_threshold = 5";
+
+#[test]
+fn a_stage_that_nothing_can_pass_is_locked_and_decides_nothing() {
+    for (rule, is_locked) in [
+        ("council = { body = \"board\", approvals = 3 }", true),
+        ("council = { body = \"board\", approvals = 2 }", false),
+        ("vote = { body = \"board\", period = \"3 days\", quorum = { participation_weight = 3 } }", true),
+        ("vote = { body = \"board\", period = \"3 days\", quorum = { participation = \"100%\" } }", false),
+    ] {
+        let (events, [survived, locked, decisions]) =
+            run(&board(rule, ONE_LEAVES), 0, ["survived", "ended_locked", "decisions_grants"]);
+        assert_eq!([survived, locked], [!is_locked, is_locked].map(|truth| Some(f64::from(truth))), "{rule}");
+        let before_lock = events.iter().take_while(|event| !matches!(event, Event::Locked(..)));
+        assert_eq!(decisions, Some(before_lock.filter(|event| matches!(event, Event::Decided(..))).count() as f64), "{rule}");
+    }
+}
+
+#[test]
+fn the_trace_and_the_summary_name_a_lock() {
+    let place = Place::new().with_plots("none");
+    fs::write(place.path("safe.toml"), board("council = { body = \"board\", approvals = 3 }", ONE_LEAVES))
+        .expect("it can be written");
+    let words = |args: &[&str]| stdout(&place.folkmoot(args)).split_whitespace().collect::<Vec<_>>().join(" ");
+    let trace = words(&["trace", "safe.toml", "--to", "90"]);
+    assert!(
+        trace.contains("stage sign of grants is locked: with two seats left") && trace.contains("fails automatically"),
+        "{trace}"
+    );
+    assert!(words(&["run", "safe.toml", "--replicates", "3"]).contains("In 100 % of runs a stage ended up locked"));
 }

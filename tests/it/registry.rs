@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use std::fs;
 
 /// The columns, in order.
-pub const METRICS: [&str; 68] = [
+pub const METRICS: [&str; 69] = [
     "decisions_per_month",
     "delivered_value_per_month",
     "delay_median_days",
@@ -77,6 +77,7 @@ pub const METRICS: [&str; 68] = [
     "ended_without_money",
     "ended_without_members",
     "ended_without_decisions",
+    "ended_locked",
 ];
 
 /// The families, in the order of their columns.

@@ -113,6 +113,10 @@ impl Rule for Council {
         }
     }
 
+    fn is_locked(&self, electorate: Side, groups: &[super::GroupFacts]) -> bool {
+        !self.approved(&Facts { groups, ..Facts::all_spoken(electorate) }).1
+    }
+
     fn wakes(&self) -> Option<Ticks> {
         self.not_before.max(self.vetoes.and(self.veto_for)).filter(|wakes| wakes.0 > 0)
     }

@@ -8,7 +8,7 @@ use super::objection::Test;
 use super::optimistic::{Ground, GroupTier};
 use super::quorum::Gap;
 use super::route::Ending;
-use super::{Count, Defect, Electors, Facts, Memory, QuorumCheck, Verdict, Weighting};
+use super::{Count, Defect, Electors, Facts, GroupFacts, Memory, QuorumCheck, Side, Verdict, Weighting};
 use crate::text::Prose;
 use crate::units::{Money, Ratio, Tick, Ticks, Weight};
 
@@ -221,6 +221,11 @@ pub trait Rule {
     /// What can never come about with so many seats and votes.
     fn check(&self, _electors: &Electors) -> Vec<Defect> {
         Vec::new()
+    }
+
+    /// Returns whether nothing could pass even if the whole electorate agreed.
+    fn is_locked(&self, electorate: Side, _groups: &[GroupFacts]) -> bool {
+        electorate.seats == 0 && !matches!(self.asks(), Asks::Objection | Asks::Nothing)
     }
 
     /// How a question that has ended fared with all that asks for a part of the whole electorate.

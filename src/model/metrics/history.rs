@@ -10,7 +10,7 @@ pub struct History {
     pub kind: KindId,
     /// When it was submitted.
     pub submitted: Tick,
-    /// When it left its route.
+    /// When it was decided; never if a locked stage refused it automatically.
     pub decided: Option<Tick>,
     /// When the work on it was done.
     pub completed: Option<Tick>,

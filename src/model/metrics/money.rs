@@ -99,9 +99,9 @@ pub const METRICS: &[Metric] = &[
         better: Better::Up,
         topic: Topic::Health,
         is_headline: true,
-        definition: "Whether money, members and decisions (one in the last 90 days) were all still there at the end.",
+        definition: "Whether money, members and decisions (one in the last 90 days) were all still there at the end, and not every route was locked.",
         source: "guides: organisational evolution",
-        value: Value::OfRun(|r| Some(f64::from(!(broke(r) || deserted(r) || silent(r))))),
+        value: Value::OfRun(|r| Some(f64::from(!(broke(r) || deserted(r) || silent(r) || r.locked.1)))),
     },
 ];
 
@@ -139,6 +139,17 @@ pub const MISSING: &[Metric] = &[
         definition: "Whether nothing was decided in the last 90 days.",
         source: "guides: organisational evolution",
         value: Value::OfRun(|r| Some(f64::from(silent(r)))),
+    },
+    Metric {
+        id: "ended_locked",
+        name: "ended with a locked stage",
+        unit: Unit::YesNo,
+        better: Better::Down,
+        topic: Topic::Health,
+        is_headline: false,
+        definition: "Whether some stage could pass nothing at the end, even if all its remaining members agreed.",
+        source: "guides: decision bottlenecks",
+        value: Value::OfRun(|r| Some(f64::from(r.locked.0))),
     },
 ];
 

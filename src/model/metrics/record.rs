@@ -27,6 +27,10 @@ pub struct Record<'s> {
     completed: Vec<u32>,
     /// Decisions after the warm-up, by kind.
     pub n_decisions_of: Vec<u32>,
+    /// Automatic refusals after the warm-up. They are no decisions.
+    n_automatic: u32,
+    /// Whether locked stages stop some proposals now, and whether they stop all.
+    pub locked: (bool, bool),
     /// People and money.
     pub society: Society,
     /// Groups.
@@ -71,6 +75,8 @@ impl<'s> Record<'s> {
             decided: Vec::new(),
             completed: Vec::new(),
             n_decisions_of: vec![0; scenario.kinds.len()],
+            n_automatic: 0,
+            locked: (false, false),
             society: Society::default(),
             groups: Groups::new(scenario),
             weights,
@@ -99,6 +105,7 @@ impl<'s> Record<'s> {
         }
         self.now = now + Ticks(1);
         self.society.observe(world, counts);
+        self.locked = world.locked();
         if std::mem::take(&mut self.fresh_period) {
             self.backlog_lately = (0.0, 0.0);
         }
@@ -156,9 +163,16 @@ impl<'s> Record<'s> {
             }
             Event::Decided(proposal, outcome) => {
                 let history = &mut self.histories[proposal.idx()];
-                history.decided = Some(now);
                 history.outcome = Some(outcome);
                 history.local = world.proposals().local()[proposal.idx()];
+                let mut closings = world.closings().iter().rev();
+                if history.stopped()
+                    && closings.find(|closing| closing.proposal == proposal).is_some_and(|closing| closing.locked)
+                {
+                    self.n_automatic += u32::from(now >= self.warm_up);
+                    return;
+                }
+                history.decided = Some(now);
                 if now >= self.warm_up {
                     self.n_decisions_of[history.kind.idx()] += 1;
                     self.decided.push(proposal.0);
@@ -208,7 +222,8 @@ impl<'s> Record<'s> {
 
     /// So many of the decisions in which somebody had a part, as a share; `None` where nobody's part can be told.
     pub fn share_of_decisions(&self, part: u32) -> Option<f64> {
-        share_of(f64::from(part), self.n_decisions()).filter(|_| tells_parts(self.scenario))
+        // Somebody may have had a part in an earlier stage of what was then refused automatically.
+        share_of(f64::from(part), self.n_decisions() + f64::from(self.n_automatic)).filter(|_| tells_parts(self.scenario))
     }
 
     /// Decisions of the last so many days, after the warm-up, latest first.

@@ -88,6 +88,7 @@ pub fn told(scenario: &Scenario, stage: &Stage, tally: &Tally, ending: Ending, n
     let gap = stage.mechanism.gap(&facts).filter(|_| ending == Ending::Lapse || ending == Ending::Block && as_many);
     let is_short = gap.is_some() && ending == Ending::Block;
     let verdict = match ending {
+        Ending::Block | Ending::Lapse if tally.locked => "it fails automatically because the stage is locked",
         _ if is_short => "it falls short of its majority",
         Ending::Block if stage.mechanism.takes_vetoes() && stage.mechanism.gap(&facts).is_none() => "it is vetoed",
         _ => stage.mechanism.outcome(ending),

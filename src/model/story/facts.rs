@@ -91,6 +91,10 @@ fn besides(names: &Names, world: &World, event: &Event) -> Vec<(&'static str, Va
         Event::Captured(means) => vec![("means", json!(means)), ("because", json!(words::means(means)))],
         Event::TookPart(_, part, entitled) => vec![("seats", json!(part)), ("entitled", json!(entitled))],
         Event::Elected(_, body) | Event::Recalled(body) => vec![("body", json!(names.body(body)))],
+        Event::Locked(source, stage) | Event::Unlocked(source, stage) => {
+            let kind = &scenario.kinds[scenario.sources[source.idx()].kind.idx()];
+            vec![("kind", json!(kind.name)), ("stage", json!(kind.route[stage.idx()].name))]
+        }
         Event::Protest(state) => vec![("state", json!(words::protest(state)))],
         Event::Read(..)
         | Event::Revised(_)

@@ -140,6 +140,8 @@ fn about(event: &Event) -> (Option<PartyId>, Option<ProposalId>) {
         | Event::Sold(_)
         | Event::Captured(_)
         | Event::Recalled(_)
+        | Event::Locked(..)
+        | Event::Unlocked(..)
         | Event::Protest(_) => (None, None),
     }
 }

@@ -21,6 +21,8 @@ pub struct Tally {
     pub electorate: Side,
     /// Turnout that was usual until it ended.
     pub usual_turnout: Option<Ratio>,
+    /// Whether the stage was locked when it ended.
+    pub locked: bool,
     /// Ballots that put it first, where they put what waits in order.
     pub first: u32,
     /// Objections.
@@ -62,7 +64,7 @@ impl Tallies {
                 if let Some(closing) = closings.iter().find(|closing| (closing.proposal, closing.stage) == (p, stage)) {
                     let tally = &mut self.0[p.idx()];
                     (tally.count, tally.standing, tally.electorate) = (closing.count, closing.objections, closing.electorate);
-                    tally.usual_turnout = Some(closing.usual_turnout);
+                    (tally.usual_turnout, tally.locked) = (Some(closing.usual_turnout), closing.locked);
                 }
             }
             Event::Objected(_, p, _) => self.0[p.idx()].objections += 1,

@@ -30,7 +30,7 @@ impl<'s> World<'s> {
             unrest: Unrest::new(scenario.organisation.protest);
             now, pairs, parties, proposals, standings, fresh, events, ideals, seats, offices, delegates, panel, desk, hall,
             arrivals, docket, queues, court, shortlist, rounds, hats, participation, pivotal, treasury, stakes, teams, walks,
-            sway, climate, concerns, exits, watch, plot, lobby
+            sway, climate, concerns, exits, watch, plot, lobby, locks
         })
     }
 
@@ -40,7 +40,7 @@ impl<'s> World<'s> {
         *self = World {
             rounds: take(&mut self.rounds).map(Rounds::restarted).or_else(|| Rounds::of(self.scenario)),
             ..emptied!(self as World:
-                parties, proposals, fresh, events, arrivals, court, sway, concerns, exits, watch, plot, lobby;
+                parties, proposals, fresh, events, arrivals, court, sway, concerns, exits, watch, plot, lobby, locks;
                 standings, ideals, seats, offices, delegates, panel, desk, hall, docket, queues, shortlist, hats, participation,
                 pivotal, treasury, stakes, teams, walks, climate;
                 ..World::empty(self.scenario, replicate))

@@ -35,6 +35,7 @@ mod juries;
 mod leaving;
 mod leverage;
 mod lobby;
+mod locks;
 mod loners;
 mod meet;
 mod mood;
@@ -109,6 +110,7 @@ pub struct World<'s> {
     // Who decides, and with what attention.
     ideals: ideals::Ideals,
     seats: seats::Seats,
+    locks: locks::Locks,
     offices: offices::Offices,
     delegates: representation::Delegates,
     panel: panel::Panel,

@@ -27,6 +27,8 @@ pub struct Closing {
     pub usual_turnout: Ratio,
     /// Whether patience ran out before the rule had an answer.
     pub expired: bool,
+    /// Whether the stage was locked, so that nothing could pass.
+    pub locked: bool,
 }
 
 /// How many usually take part, and what the stages came to that ended today.
@@ -87,13 +89,14 @@ impl World<'_> {
     /// Notes what a stage came to. Ballots have a usual turnout, which quorums may follow: it takes in those that have ended.
     pub(in crate::world) fn note_closing(&mut self, stage: &Stage, slot: Slot) {
         let proposal = self.standings[slot.idx()].proposal;
-        let Sitting { stage: id, count, objections, electorate, .. } = *self.sitting(slot);
+        let Sitting { stage: id, row: seats, count, objections, electorate, .. } = *self.sitting(slot);
+        let locked = self.locks.is_locked(seats);
         let row = self.row_of_kind(proposal, id);
         let verdict = || stage.mechanism.verdict(&self.facts(&self.standings[slot.idx()], &self.sitting(slot).groups));
         let is_late = stage.lapses_after.is_some_and(|patience| self.now.since(self.sitting(slot).opened) >= patience);
         let expired = is_late && verdict() == Verdict::Open;
         let Participation { usual, closings } = &mut self.participation;
-        closings.push(Closing { proposal, stage: id, count, objections, electorate, usual_turnout: usual[row], expired });
+        closings.push(Closing { proposal, stage: id, count, objections, electorate, usual_turnout: usual[row], expired, locked });
         if stage.mechanism.asks() == Asks::Ballot {
             let cast = Ratio::new(count.cast().weight.0, electorate.weight.0);
             usual[row] = turnout::next_usual(usual[row], cast.unwrap_or(Ratio { num: 0, den: 1 }));

@@ -131,6 +131,11 @@ impl Dispute {
 }
 
 impl Rule for Dispute {
+    /// A claim that nobody challenges passes.
+    fn is_locked(&self, _electorate: crate::rules::Side, _groups: &[crate::rules::GroupFacts]) -> bool {
+        false
+    }
+
     /// Open while an answer may still be outbid. Then the claim passes or blocks as the last answer says; a single answer blocks at
     /// once. Without its bond nothing is claimed, and it lapses. Ballots alone move nothing.
     fn verdict(&self, facts: &Facts) -> Verdict {

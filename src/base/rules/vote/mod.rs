@@ -305,6 +305,11 @@ impl Rule for Vote {
         found
     }
 
+    fn is_locked(&self, electorate: Side, _groups: &[super::GroupFacts]) -> bool {
+        let unanimous = Facts { count: Count { yes: electorate, ..Count::default() }, ..Facts::all_spoken(electorate) };
+        self.quorum.counted() != QuorumBase::No && self.result(&unanimous) != Verdict::Pass
+    }
+
     fn hurdles(&self, facts: &Facts) -> Vec<QuorumCheck> {
         let Facts { count, electorate, .. } = facts;
         let had = Ratio { num: count.yes.weight.0, den: electorate.weight.0.max(1) };
