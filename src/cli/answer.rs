@@ -1,6 +1,7 @@
 //! The answer to a question about one rule: what is otherwise without it, no surer than the runs are.
 
 use crate::experiment::compare::LEVEL;
+use crate::metrics::WAIT_OF_KIND;
 use crate::stats::Paired;
 use crate::story::words::joined;
 
@@ -60,7 +61,7 @@ pub fn answer(rules: &[String], differences: &[(String, Paired)]) -> String {
     let of = |id: &str| differences.iter().find(|(metric, _)| metric == id).map(|(_, paired)| *paired);
     let harm = HARM.iter().find_map(|(id, what)| Some((*id, *what, of(id)?)));
     let others = BESIDES.iter().filter(|besides| harm.is_none_or(|(id, ..)| id != besides.0));
-    let besides: Vec<_> = others.filter_map(|besides| Some((besides, of(besides.0)?))).collect();
+    let besides: Vec<_> = others.flat_map(|besides| effects(besides, differences)).collect();
     let mut all = besides.iter().map(|(_, paired)| paired).chain(harm.iter().map(|(.., paired)| paired)).peekable();
     let Some(runs) = all.peek().map(|paired| paired.n) else { return format!("No run says what {rule} does.") };
     if all.all(|paired| sure(paired) == Sure::Same) {
@@ -73,23 +74,43 @@ pub fn answer(rules: &[String], differences: &[(String, Paired)]) -> String {
     }
     said.extend(harm.map(|(_, what, paired)| with_and_without(&rule, what, &paired)));
     let mut untold = Vec::new();
-    for ((_, called, factor, [less, more]), paired) in &besides {
+    for ((called, factor, [less, more]), paired) in &besides {
         match sure(paired) {
             Sure::Real => {
                 let sentence = if paired.difference < 0.0 { less } else { more };
                 let size = brief(factor * paired.difference.abs());
                 let told = sentence.replace('#', &size);
-                said.push(if size == "1" { told.replace("days", "day") } else { told });
+                said.push(if size == "1" { told.replace("1 days", "1 day") } else { told });
             }
             // Of what never happens there is nothing to say.
             Sure::Same if paired.a.abs() <= 0.0 => {}
-            Sure::Same | Sure::Untold => untold.push((*called).to_owned()),
+            Sure::Same | Sure::Untold => untold.push(called.clone()),
         }
     }
     if !untold.is_empty() {
         said.push(format!("No difference can be told in {}.", joined(&untold, "or")));
     }
     said.join(" ")
+}
+
+/// What a metric is called, its factor, and the sentences for less and for more.
+type Wording = (String, f64, [String; 2]);
+
+/// Returns the differences in one of [`BESIDES`] with their wording. Waits by kind of decision replace the wait over all kinds.
+fn effects(
+    &(id, called, factor, sentences): &(&str, &str, f64, [&str; 2]),
+    differences: &[(String, Paired)],
+) -> Vec<(Wording, Paired)> {
+    let of_kind = |(metric, paired): &(String, Paired)| {
+        let kind = metric.strip_prefix(WAIT_OF_KIND).filter(|_| WAIT_OF_KIND.starts_with(id))?;
+        let named = |text: &str| text.replace("decision", &format!("decision on `{kind}`"));
+        Some(((named(called), factor, sentences.map(named)), *paired))
+    };
+    let by_kind: Vec<_> = differences.iter().filter_map(of_kind).collect();
+    let overall = differences.iter().filter(|(metric, _)| metric == id && by_kind.is_empty());
+    let overall: Vec<_> =
+        overall.map(|(_, paired)| ((called.to_owned(), factor, sentences.map(str::to_owned)), *paired)).collect();
+    [by_kind, overall].concat()
 }
 
 /// Of 100 proposals, how many without the rule and how many with it.

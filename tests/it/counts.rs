@@ -109,3 +109,28 @@ fn the_trace_and_the_summary_name_a_lock() {
     );
     assert!(words(&["run", "safe.toml", "--replicates", "3"]).contains("In 100 % of runs a stage ended up locked"));
 }
+
+#[test]
+fn what_is_paid_for_at_once_is_delivered() {
+    let text = |pays: &str| {
+        board("council = { body = \"board\", approvals = 1 }", "count = 3")
+            .replace("size =", &format!("pays = \"{pays}\"\nmerit = 2\nsize ="))
+    };
+    let [paid, unpaid] = ["at_once", "nothing"].map(|pays| run(&text(pays), 0, ["delivered_value_per_month"]).1[0]);
+    assert!(paid > Some(0.0) && unpaid.is_none(), "{paid:?} {unpaid:?}");
+    let (_, [nothing]) = run(&text("at_once").replace("\"1 per week\"", "1e-9"), 0, ["delivered_value_per_month"]);
+    assert_eq!(nothing.map(f64::to_bits), Some(0), "zero has no sign");
+}
+
+#[test]
+fn the_wait_is_reported_for_the_kind_that_the_rule_belongs_to() {
+    let other = "count = 3\n[proposals.chores]\nbody = \"board\"\nkind = \"chores\"\narrivals = 1\nsize = 1\nselective = false\n\
+                 [[decisions.chores.route]]\ntimelock = { delay = \"1 day\" }";
+    let rule =
+        "timelock = { delay = \"9 days\" }\n[[decisions.grants.route]]\nname = \"pause\"\ntimelock = { delay = \"2 days\" }";
+    let place = Place::new().with_plots("none");
+    fs::write(place.path("two.toml"), format!("without = \"decisions.grants.route.pause\"\n{}", board(rule, other)))
+        .expect("it can be written");
+    let summary = stdout(&place.folkmoot(&["run", "two.toml", "--replicates", "8"])).replace('\n', " ");
+    assert!(summary.contains("A decision on `grants` takes 2 days longer."), "{summary}");
+}

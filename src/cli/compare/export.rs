@@ -6,6 +6,7 @@ use crate::cli::figures::{apart, header};
 use crate::experiment::compare::{Contrast, LEVEL, Pair, contrasts};
 use crate::export::{Chart, Effect, Picture};
 use crate::folder::{csv_table, stems};
+use crate::metrics::WAIT_OF_KIND;
 use crate::story::outcome_word;
 
 const CONTRASTS: &str = "contrasts.csv";
@@ -43,7 +44,12 @@ fn headlines(report: &Report, pair: &Pair) -> String {
         let difference = difference.split(' ').next().unwrap_or_default();
         Some(format!("{} {difference}{}", crate::metrics::name(id), apart(metric.unit)))
     };
-    let found: Vec<String> = HEADLINES.iter().filter_map(of).take(2).collect();
+    // Waits by kind of decision replace the wait over all kinds.
+    let ids = report.verdict.standings.iter().map(|standing| standing.metric.id.as_str());
+    let waits: Vec<&str> = ids.filter(|id| id.starts_with(WAIT_OF_KIND)).collect();
+    let ids =
+        HEADLINES.map(|id| if WAIT_OF_KIND.starts_with(id) && !waits.is_empty() { waits.clone() } else { vec![id] }).concat();
+    let found: Vec<String> = ids.iter().filter_map(of).take(2).collect();
     if found.is_empty() { "money, time and good work are not told apart".to_owned() } else { found.join(", ") }
 }
 

@@ -11,7 +11,7 @@ use super::scenario::{self, Edit};
 use super::variant::{self, Files, Variant};
 use super::{EXIT_CODES, Failure, Output, brief, progress};
 use crate::experiment::compare::{self as experiment, Contest};
-use crate::metrics::Columns;
+use crate::metrics::{Columns, waits_by_kind};
 use crate::scenario::MOST_RUNS;
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -69,7 +69,7 @@ pub struct Args {
     /// Change all of them at a dotted path; may be given more than once
     #[arg(long = "set", value_name = "PATH=VALUE", value_parser = scenario::edit)]
     sets: Vec<Edit>,
-    /// Ids of the metrics [default: all of a whole organisation]
+    /// Ids of the metrics [default: all of a whole organisation, and the wait by kind of decision]
     #[arg(long, value_name = "ID,...", value_delimiter = ',')]
     metrics: Vec<String>,
     /// Tell which assumptions would turn the choice: each is halved and doubled for all rule sets
@@ -160,7 +160,9 @@ fn interrupted(args: &Args, n: u64, replicates: u64) -> Failure {
 fn metrics(args: &Args, variants: &[Variant]) -> Result<Vec<String>, Failure> {
     let columns: Vec<Columns> = variants.iter().map(|variant| Columns::of(&variant.scenario)).collect();
     if args.metrics.is_empty() {
-        return Ok(columns[0].all().filter(|column| column.is_plain()).map(|column| column.id.clone()).collect());
+        let waits = waits_by_kind(&Vec::from_iter(variants.iter().map(|variant| &variant.scenario)));
+        let plain = columns[0].all().filter(|column| column.is_plain()).map(|column| column.id.clone());
+        return Ok(plain.chain(waits.into_iter().map(|(_, id)| id)).collect());
     }
     for id in &args.metrics {
         for (variant, columns) in variants.iter().zip(&columns) {

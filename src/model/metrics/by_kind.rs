@@ -2,6 +2,7 @@
 
 use super::throughput::{LATELY_DAYS, delays, median};
 use super::{Better, Family, Topic, Unit, Value};
+use crate::scenario::Scenario;
 
 /// See the module.
 pub const FAMILIES: &[Family] = &[
@@ -34,3 +35,22 @@ pub const FAMILIES: &[Family] = &[
         value: Value::SoFar(|r, kind| Some(f64::from(r.n_decisions_of[kind]))),
     },
 ];
+
+/// The start of the id of a kind's median wait.
+pub const WAIT_OF_KIND: &str = "delay_median_days_";
+
+/// Returns the kinds of decision that all scenarios have, each with the id of its median wait; none if there is only one kind.
+///
+/// The median over all kinds can fall although every kind takes longer, because a rule also changes how many proposals of each kind
+/// are decided. Comparisons therefore report the wait by kind.
+pub fn waits_by_kind<'s>(scenarios: &[&'s Scenario]) -> Vec<(&'s str, String)> {
+    let kinds = |scenario: &'s Scenario| scenario.kinds.iter().map(|kind| kind.name.as_str());
+    let is_shared = |name: &&str| scenarios.iter().all(|scenario| kinds(scenario).any(|other| other == *name));
+    let several = scenarios.iter().find(|scenario| scenario.kinds.len() > 1);
+    several
+        .into_iter()
+        .flat_map(|scenario| kinds(scenario))
+        .filter(is_shared)
+        .map(|name| (name, FAMILIES[0].id_of(name)))
+        .collect()
+}

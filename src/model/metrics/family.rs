@@ -39,7 +39,7 @@ impl Family {
         if self.id.ends_with(Over::Group.placeholder()) { Over::Group } else { Over::Kind }
     }
 
-    fn id_of(&self, name: &str) -> String {
+    pub(super) fn id_of(&self, name: &str) -> String {
         self.id.replace(self.over().placeholder(), &snake_case(name))
     }
 
@@ -98,6 +98,7 @@ impl Column {
             Reads::Metric(metric) => metric.value.of_run()(record),
             Reads::Member(family, row) => family.value.of_run()(record, row),
         }
+        .map(without_negative_zero)
     }
 
     /// Its value at a reporting date; `None` where it is undefined or has no series.
@@ -106,6 +107,7 @@ impl Column {
             Reads::Metric(metric) => metric.value.at_date()?(record),
             Reads::Member(family, row) => family.value.at_date()?(record, row),
         }
+        .map(without_negative_zero)
     }
 
     /// Whether it has a value at reporting dates.
@@ -128,6 +130,11 @@ impl Column {
     pub fn is_plain(&self) -> bool {
         self.family().is_none()
     }
+}
+
+/// The sum of no numbers is -0, which tables would print.
+fn without_negative_zero(value: f64) -> f64 {
+    value + 0.0
 }
 
 /// The columns of a scenario, in their order. A clone shares them.

@@ -12,7 +12,7 @@ pub struct History {
     pub submitted: Tick,
     /// When it was decided; never if a locked stage refused it automatically.
     pub decided: Option<Tick>,
-    /// When the work on it was done.
+    /// When the work on it was done, or when it was paid for at once.
     pub completed: Option<Tick>,
     /// How it left its route.
     pub outcome: Option<Outcome>,

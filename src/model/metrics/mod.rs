@@ -25,6 +25,7 @@ mod stages;
 mod throughput;
 mod weights;
 
+pub use by_kind::{WAIT_OF_KIND, waits_by_kind};
 pub use family::{Column, Columns, Family, Over, clash};
 pub use groups::{Groups, imbalance};
 pub use history::History;

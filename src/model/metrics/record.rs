@@ -6,10 +6,10 @@ use super::pivots::tells_parts;
 use super::{Groups, History, Pull, Society, Weights};
 use crate::event::Event;
 use crate::reuse::Reuse;
-use crate::scenario::Scenario;
+use crate::scenario::{Pays, Scenario};
 use crate::world::World;
 use folkmoot_base::rules::Ending;
-use folkmoot_base::units::{Tick, Ticks, share_of};
+use folkmoot_base::units::{ProposalId, Tick, Ticks, share_of};
 
 /// The story of one run so far.
 #[derive(Clone, Debug)]
@@ -177,14 +177,21 @@ impl<'s> Record<'s> {
                     self.n_decisions_of[history.kind.idx()] += 1;
                     self.decided.push(proposal.0);
                 }
-            }
-            Event::Completed(proposal, _) => {
-                self.histories[proposal.idx()].completed = Some(now);
-                if now >= self.warm_up {
-                    self.completed.push(proposal.0);
+                if history.executed()
+                    && self.scenario.sources[world.proposals().source()[proposal.idx()].idx()].pays == Pays::AtOnce
+                {
+                    self.complete(proposal, now);
                 }
             }
+            Event::Completed(proposal, _) => self.complete(proposal, now),
             _ => {}
+        }
+    }
+
+    fn complete(&mut self, proposal: ProposalId, now: Tick) {
+        self.histories[proposal.idx()].completed = Some(now);
+        if now >= self.warm_up {
+            self.completed.push(proposal.0);
         }
     }
 

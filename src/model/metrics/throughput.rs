@@ -3,6 +3,7 @@
 use super::quality::share_that;
 use super::{Better, History, Metric, Record, Topic, Unit, Value};
 use crate::event::Outcome;
+use crate::scenario::Pays;
 use folkmoot_base::stats::quantile;
 use folkmoot_base::units::share_of;
 
@@ -35,14 +36,14 @@ pub const METRICS: &[Metric] = &[
         better: Better::Up,
         topic: Topic::Speed,
         is_headline: false,
-        definition: "True worth times size of work completed, per 30 days; at dates: in the 30 days before.",
+        definition: "True worth times size of work completed or paid for at once, per 30 days; at dates: in the 30 days before.",
         source: "guides: resource flow",
         value: Value::Apart {
             run: |r| {
                 let delivered = r.histories.iter().filter(|l| l.completed.is_some_and(|at| at >= r.warm_up));
-                share_of(delivered.map(History::value).sum::<f64>() * MONTH, r.days())
+                share_of(delivered.map(History::value).sum::<f64>() * MONTH, r.days()).filter(|_| delivers(r))
             },
-            at_date: |r| has_month(r).then(|| r.completed_lately(MONTH).map(History::value).sum()),
+            at_date: |r| (has_month(r) && delivers(r)).then(|| r.completed_lately(MONTH).map(History::value).sum()),
         },
     },
     Metric {
@@ -162,6 +163,11 @@ pub const METRICS: &[Metric] = &[
         value: Value::OfRun(|r| share_of(r.governing_hours, r.decisions().count() as f64)),
     },
 ];
+
+/// Whether any stream of proposals pays for something.
+fn delivers(r: &Record) -> bool {
+    r.scenario.sources.iter().any(|source| matches!(source.pays, Pays::Work(_) | Pays::AtOnce))
+}
 
 /// Whether the 30 days before the date have been observed whole.
 fn has_month(r: &Record) -> bool {

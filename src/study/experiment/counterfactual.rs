@@ -7,7 +7,7 @@ use super::conduct::{RunRequest, Watch};
 use crate::error::{Error, refusal};
 use crate::folder::{Folder, Rows, WITHOUT};
 use crate::runs::{Status, Worker};
-use folkmoot_model::metrics::Column;
+use folkmoot_model::metrics::{Column, waits_by_kind};
 use folkmoot_model::scenario::{NONE, Scenario};
 use std::path::Path;
 
@@ -32,6 +32,13 @@ pub fn counterfactual(scenario: &Scenario) -> Result<Option<Scenario>, Error> {
     })
 }
 
+/// Returns the ids of the waits for the kinds of decision that the rule belongs to, or for every kind if it belongs to none.
+fn waits_of_rule(with: &Scenario, without: &Scenario) -> Vec<String> {
+    let owners: Option<Vec<&str>> = with.without.iter().map(|path| path.strip_prefix("decisions.")?.split('.').next()).collect();
+    let waits = waits_by_kind(&[with, without]).into_iter();
+    waits.filter(|(kind, _)| owners.as_ref().is_none_or(|owners| owners.contains(kind))).map(|(_, id)| id).collect()
+}
+
 /// Runs what is missing of the other scenario and writes the table; `false` if it was stopped before that.
 pub(super) fn beside(
     request: &RunRequest,
@@ -39,7 +46,8 @@ pub(super) fn beside(
     (folder, rows, columns): (&Folder, &Rows, &[Column]),
     watch: &mut Watch,
 ) -> Result<bool, Error> {
-    let plain = columns.iter().enumerate().filter(|(_, column)| column.is_plain());
+    let waits = waits_of_rule(request.scenario, other);
+    let plain = columns.iter().enumerate().filter(|(_, column)| column.is_plain() || waits.contains(&column.id));
     let (places, metrics): (Vec<usize>, Vec<String>) = plain.map(|(place, column)| (place, column.id.clone())).unzip();
     let scenarios = [other.clone(), request.scenario.clone()];
     let replicates = request.replicates.min(BESIDE);
