@@ -18,9 +18,9 @@ const EXAMPLES: &str = "\
 Examples:
   folkmoot new partnership
   folkmoot run partnership.toml --replicates 10
-  folkmoot replay c1613a7f output/partnership           the numbers of one run
-  folkmoot replay c1613a7f output/partnership --trace   its story, day by day
-  folkmoot replay c1613a7f --trace --proposal gardens-7
+  folkmoot replay 687e0a9a output/partnership           the numbers of one run
+  folkmoot replay 687e0a9a output/partnership --trace   its story, day by day
+  folkmoot replay 687e0a9a --trace --proposal gardens-7
 
 RUN_ID is the first cell of a row of runs.csv; its first digits are enough where no other run has
 them. Without DIR the run is looked for in this folder if it holds results, else in every folder below

@@ -170,18 +170,11 @@ fn a_comparison_reads_in_plain_words() {
         B - A: what changes from partnership to day
 
         metric             A               B               difference              runs  dice   p        best
-        harm_passed_share  32.4 %          33.9 %          +1.48 (+0.06 to +2.90)  20    x5.41  0.084    A 60 %, B 40 %
+        harm_passed_share  32.4 %          34.2 %          +1.87 (+0.55 to +3.18)  20    x6.33  0.015    A 70 %, B 30 %
         delay_p90_days     9.79 days       7.93 days       -1.86 (-2.09 to -1.64)  20    x4.93  < 0.001  A 0 %, B 100 %
         captured           70.0 % of runs  90.0 % of runs  +20.0 (-1.0 to +40.7)   20    x1.87  0.125    A 60 %, B 40 %
 
-        2868 proposals were submitted in A, 2867 in B, 2867 of them in both. The fate of 65 changed.
-
-          18 carried out in A, accepted without money for it in B (2 of them harmful).
-          playbooks-45 of replicate 8:
-            A: carried out.
-               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 8 --proposal playbooks-45
-            B: accepted without money for it.
-               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 8 --proposal playbooks-45
+        2867 proposals were submitted in A, 2867 in B, 2867 of them in both. The fate of 53 changed.
 
           18 rejected in A, carried out in B (18 of them harmful). In A stage review: it is blocked; in B stage review: it passes.
           adversary-1 of replicate 1:
@@ -190,6 +183,13 @@ fn a_comparison_reads_in_plain_words() {
             B: day 8: stage review ends after 1 day: one of six read it, one objection left unjudged; it passes.
                folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 1 --proposal adversary-1
 
+          12 carried out in A, accepted without money for it in B (1 of them harmful).
+          gardens-51 of replicate 8:
+            A: carried out.
+               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 8 --proposal gardens-51
+            B: accepted without money for it.
+               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 8 --proposal gardens-51
+
           6 still open at the end in A, carried out in B. In A not decided by the end; in B stage review: it passes.
           research-32 of replicate 0:
             A: not decided by the end.
@@ -197,19 +197,12 @@ fn a_comparison_reads_in_plain_words() {
             B: day 729: stage review ends after 1 day: one of six read it, nobody objected; it passes.
                folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 0 --proposal research-32
 
-          6 accepted without money for it in A, carried out in B.
+          4 accepted without money for it in A, carried out in B.
           research-30 of replicate 4:
             A: accepted without money for it.
                folkmoot trace scenarios/partnership.toml --seed 7 --replicate 4 --proposal research-30
             B: carried out.
                folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 4 --proposal research-30
-
-          5 carried out in A, rejected in B (4 of them harmful). In A stage core: it has consent; in B stage core: it has no consent.
-          adversary-8 of replicate 4:
-            A: day 216: stage core ends after 6 days: three of three took part, nobody objected; it has consent.
-               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 4 --proposal adversary-8
-            B: day 216: stage core ends after 6 days: three of three took part, one objection stands; it has no consent.
-               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 4 --proposal adversary-8
 
           3 lapsed in A, carried out in B. In A stage stakeholders: it lapses for want of votes; in B stage stakeholders: it is carried.
           plans-1 of replicate 4:
@@ -217,7 +210,14 @@ fn a_comparison_reads_in_plain_words() {
                folkmoot trace scenarios/partnership.toml --seed 7 --replicate 4 --proposal plans-1
             B: day 98: stage stakeholders ends after 7 days: four for, nobody against of six; it is carried.
                folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 4 --proposal plans-1
-          9 more in 6 other ways.
+
+          2 carried out in A, rejected in B (2 of them harmful). In A stage core: it has consent; in B stage core: it has no consent.
+          adversary-8 of replicate 4:
+            A: day 216: stage core ends after 6 days: three of three took part, nobody objected; it has consent.
+               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 4 --proposal adversary-8
+            B: day 216: stage core ends after 6 days: three of three took part, one objection stands; it has no consent.
+               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 4 --proposal adversary-8
+          8 more in 6 other ways.
     "#]].assert_eq(&told);
 }
 
@@ -250,7 +250,7 @@ fn a_folder_holds_tables_and_a_picture() {
         |name: &str| fs::read_to_string(place.path().join("a-b").join(name)).unwrap_or_else(|error| panic!("{name}: {error}"));
     let contrasts = read("contrasts.csv");
     assert!(
-        contrasts.lines().count() == 1 + folkmoot::metrics::all().count()
+        contrasts.lines().count() == 1 + folkmoot::metrics::all().count() + 3
             && contrasts.contains("partnership,day,harm_passed_share")
     );
     assert!(read("changes.csv").starts_with("a,b,from,to,n,harmful,parted_a,parted_b,"));

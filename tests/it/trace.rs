@@ -266,11 +266,11 @@ fn a_run_is_told_day_by_day() {
                     consent.
 
         In the whole run
-          126 proposals: 85 carried out, 39 rejected, 2 still open; 79 delivered.
-          Harmful: 44, of which 11 carried out. Good: 77, of which 6 stopped (of those that had time to be
+          126 proposals: 85 carried out, 39 rejected, 2 still open; 80 delivered.
+          Harmful: 44, of which 12 carried out. Good: 77, of which 6 stopped (of those that had time to be
           decided, as metrics count).
-          Money: 1 000 000 paid in; 663 388 spent, 50 330 promised to work, 0 diverted, 0 taken along, 286
-          283 left.
+          Money: 1 000 000 paid in; 672 570 spent, 38 083 promised to work, 0 diverted, 0 taken along, 289
+          347 left.
     "#]]
     .assert_eq(&told);
 }
@@ -361,7 +361,7 @@ fn a_party_is_told_by_what_it_does() {
         Day 155.  domain_expert reads playbooks-10.
 
         In the whole run
-          domain_expert read 22 proposals, cast seven ballots (five against), objected three times, and
+          domain_expert read 21 proposals, cast seven ballots (five against), objected three times, and
           turned two stages.
           It brought forward no proposals; it is still there, with a satisfaction of 0.67.
           Of 30 000 pledged it paid in 30 000 and took back 0.
