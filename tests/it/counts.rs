@@ -134,3 +134,10 @@ fn the_wait_is_reported_for_the_kind_that_the_rule_belongs_to() {
     let summary = stdout(&place.folkmoot(&["run", "two.toml", "--replicates", "8"])).replace('\n', " ");
     assert!(summary.contains("A decision on `grants` takes 2 days longer."), "{summary}");
 }
+
+#[test]
+fn power_over_the_whole_route_counts_vetoes() {
+    let scenario = concat!(env!("CARGO_MANIFEST_DIR"), "/scenarios/mechanisms/no_with_veto.toml");
+    let power = stdout(&Place::new().folkmoot(&["power", scenario])).replace('\n', " ");
+    assert!(power.contains("10 of the 15") && power.contains("6 can stop it"), "{power}");
+}

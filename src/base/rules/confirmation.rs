@@ -193,7 +193,10 @@ impl<'v> Confirmation<'v> {
             self.vote.falling.into_iter().flat_map(|falling| [("majority", falling.majority), ("quorum", falling.quorum)]);
         Prose::default()
             .and_any(curves.filter_map(|(what, curve)| Some(curve?.provision(what, self.period, time))))
-            .and(format!("it passes once it has met these conditions for {} without a break", time(self.length)))
+            .and(match self.length {
+                Ticks(0) => "it passes as soon as it meets these conditions".to_owned(),
+                length => format!("it passes once it has met these conditions for {} without a break", time(length)),
+            })
             .and("if it meets them when the time is up, it stays open until it passes or no longer meets them")
     }
 }

@@ -20,7 +20,8 @@ pub enum Early {
     /// The same, or it fails even if all of them vote yes.
     Decided,
     /// It carries as things stand, and ballots in favour are at least this share of the electorate's weight, whatever the quorum
-    /// (OpenZeppelin's super quorum). Below one half this can end a vote that the others could still turn.
+    /// (OpenZeppelin's super quorum). A share above one half also waits until the others can no longer defeat it; a smaller one
+    /// does not, and so can end a vote that they could still turn.
     Super(
         #[serde(deserialize_with = "Threshold::read")]
         #[schemars(with = "Threshold")]
@@ -35,18 +36,21 @@ impl Early {
     /// a result is certain if it holds when the remaining members all stay silent, or all cast the same kind of ballot.
     pub(super) fn verdict(self, vote: &Vote, facts: &Facts) -> Verdict {
         let (count, vetoes) = facts.own_ballots.unwrap_or((facts.count, facts.objections));
+        let (cast, all) = (count.cast(), facts.electorate);
+        let rest =
+            Side { seats: all.seats.saturating_sub(cast.seats), weight: Weight(all.weight.0.saturating_sub(cast.weight.0)) };
         match self {
             Early::Never => Verdict::Open,
             Early::Super(share) => {
                 let enough = count.yes.weight.0 >= share.ceil_of(facts.electorate.weight.0);
-                if enough && vote.carries(facts) == Some(true) { Verdict::Pass } else { Verdict::Open }
+                let opposed = Facts { count: Count { no: count.no + rest, ..count }, objections: vetoes + rest, ..*facts };
+                let is_safe = share.value() <= 0.5 || vote.carries(&opposed) == Some(true);
+                if enough && is_safe && vote.carries(facts) == Some(true) { Verdict::Pass } else { Verdict::Open }
             }
             Early::Carried | Early::Decided => {
                 let result = |(count, objections)| vote.result(&Facts { count, objections, ..*facts });
-                let (now, cast, all) = (result((count, vetoes)), count.cast(), facts.electorate);
+                let now = result((count, vetoes));
                 let may_end = now == Verdict::Pass || now == Verdict::Block && self == Early::Decided;
-                let weight = Weight(all.weight.0.saturating_sub(cast.weight.0));
-                let rest = Side { seats: all.seats.saturating_sub(cast.seats), weight };
                 let extremes = [
                     (Count { yes: count.yes + rest, ..count }, vetoes),
                     (Count { no: count.no + rest, ..count }, vetoes + rest),

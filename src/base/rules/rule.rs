@@ -350,6 +350,7 @@ macro_rules! declare {
     ($($(#[$doc:meta])* $key:ident: $rule:ident,)*) => {
         /// A rule of decision with its parameters; it is asked as the [`Rule`] that it is.
         #[derive(Clone, Debug, PartialEq)]
+        #[expect(clippy::large_enum_variant, reason = "a scenario has few stages, and they are only borrowed")]
         pub enum Mechanism {
             $($(#[$doc])* $rule(super::$rule),)*
         }

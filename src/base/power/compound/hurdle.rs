@@ -171,7 +171,7 @@ impl Hurdle {
         self.stage.ending(&Facts {
             elapsed: self.stage.lapses_after.unwrap_or(Ticks(u32::MAX)),
             count: Count { yes: whole.approvals, no: whole.refusals, abstain: Side::default() },
-            objections: whole.objections,
+            objections: if self.stage.mechanism.takes_vetoes() { whole.refusals } else { whole.objections },
             groups: &groups.collect::<Vec<GroupFacts>>(),
             tabled: self.stage.at_meeting,
             ..Facts::all_spoken(whole.electorate)

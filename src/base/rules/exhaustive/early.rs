@@ -140,6 +140,9 @@ fn a_super_quorum_above_one_half_cannot_be_turned_either() {
     let rules = with(vec![rule], &[None, Some(Passing::default())], |rule, delegation| rule.delegation = delegation);
     let rules = with(rules, &[Ballots::Keep, Ballots::Replace], |rule, ballots| rule.ballots = ballots);
     assert_eq!(rules.iter().map(check).collect::<Vec<_>>(), [13, 0, 13, 0]);
+    let veto = Some(crate::rules::veto::Veto::AboveOfCast(ratio(1, 3)));
+    assert!(check(&Vote { veto, ..rules[0].clone() }) > 0);
+    assert!(check(&Vote { majority: Majority::AtLeast(ratio(3, 4)), ..rules[0].clone() }) > 0);
 }
 
 #[test]
