@@ -90,16 +90,30 @@ fn workbooks_and_other_encodings_are_read_as_they_are() {
 }
 
 #[test]
-fn repeated_members_and_burn_addresses_are_pointed_out() {
+fn repeated_members_burn_addresses_and_footers_are_pointed_out() {
     let (address, burn) = ("ab".repeat(20), format!("0x{:0>40}", "dEaD"));
     for (rows, exit_code, message) in [
         (format!("0x{address},5\n0x{},4", address.to_uppercase()), 2, "again, as in line 2"),
         ("Zo\u{EB},5\nZoe\u{308},4".to_owned(), 2, "again, as in line 2"),
+        ("A,1\nB,7\nC,4\n\nYear,2024".to_owned(), 0, "below a blank row"),
+        ("A,1\nB,7\nLast updated,2024".to_owned(), 0, "is a footnote"),
         (format!("{burn},5\n0x{address},4"), 0, "is a burn address"),
     ] {
         for output in read_members("table.csv", format!("name,tokens\n{rows}\n").as_bytes()) {
             assert_eq!(code(&output), exit_code, "{rows}");
             assert!((stdout(&output) + &stderr(&output)).contains(message), "{rows}: {}", stderr(&output));
+        }
+    }
+}
+
+#[test]
+fn another_column_does_not_turn_thousands_into_a_fraction() {
+    for output in read_members("table.csv", "name,tokens,pledge\nAda,€50.000,0.5\nBo,€12.500,0.25\n".as_bytes()) {
+        assert_eq!(seats(&output, "weight"), ["50000", "12500"]);
+    }
+    for rows in ["50.000,0.5\nBo,12.500,0.25", "€50.000,1\nBo,€1.5k,1", "50.000,1\nBo,1.25,1"] {
+        for output in read_members("table.csv", format!("name,tokens,pledge\nAda,{rows}\n").as_bytes()) {
+            assert!(code(&output) == 2 && stdout(&output).contains("a number with one meaning"), "{rows}");
         }
     }
 }

@@ -5,7 +5,9 @@ use super::sheet::{Sheet, Unit};
 use crate::cli::{Failure, talk};
 use crate::dice::Key;
 use crate::power::{Acts, BigUint, Body, Form, Game};
-use crate::scenario::{Chosen, Problem, Problems, Register, Severity, TokenAmount, is_thousands, repeated, rounded_down};
+use crate::scenario::{
+    Chosen, Problem, Problems, Register, Severity, TokenAmount, has_two_meanings, is_thousands, repeated, rounded_down,
+};
 use crate::units::common_measure;
 use std::path::Path;
 
@@ -53,11 +55,19 @@ pub fn listed(weights: &str, names: Option<&str>) -> Result<Vec<Seat>, Failure> 
 fn check_commas(weights: &str) -> Result<(), Failure> {
     let parts: Vec<&str> = weights.split(',').collect();
     let is_mixed = weights.contains('=') || weights.contains(", ");
-    let is_split = |pair: &&[&str]| {
-        let (head, tail) = (pair[0].rsplit('=').next().unwrap_or_default().trim_start(), pair[1].trim_end());
-        is_thousands(head, tail) && (is_mixed || tail.starts_with('0'))
+    let is_split = |pair: &&[&str]| is_thousands(pair[0].rsplit('=').next().unwrap_or_default().trim_start(), pair[1].trim_end());
+    let is_certain = |pair: &&[&str]| is_mixed || pair[1].starts_with('0');
+    let Some([head, tail]) = parts.windows(2).filter(is_split).find(is_certain) else {
+        // Lists such as `50,100,200` and `300,200,100` are common, and mean what they say.
+        let rises = parts.len() > 2 && parts.is_sorted_by_key(|part| part.parse::<u64>().ok());
+        let Some([head, tail]) = parts.windows(2).filter(is_split).find(|pair| pair[0].len() < 3 && !rises) else {
+            return Ok(());
+        };
+        let warning = Problem::of_file("--weights", format!("`{head},{tail}` is read as two seats"));
+        return report(vec![
+            warning.hint(format!("write `{head}{tail}` for one seat, or put a space after every comma")).warning(),
+        ]);
     };
-    let Some([head, tail]) = parts.windows(2).find(is_split) else { return Ok(()) };
     let (head, tail) = (head.trim(), tail.trim());
     let hint = format!("write `{head}{tail}` for one seat; for two, put a space after every comma");
     Err(Failure::wrong("--weights", &format!("`{head},{tail}`"), "votes without a thousands separator", &hint))
@@ -182,7 +192,10 @@ fn number(text: &str, place: &str) -> Result<u64, Failure> {
 fn way_out(text: &str) -> &'static str {
     match text {
         "" => "write `0` for a seat without votes, or leave the seat out",
-        _ if text.starts_with(['-', '−']) => "nobody has less than no votes: write `0`, or leave the seat out",
+        _ if has_two_meanings(text) => "leave out the thousands separator; for fractions, count in thousandths",
+        _ if text.starts_with(['-', '−']) && text.contains(|c: char| c.is_ascii_digit()) => {
+            "nobody has less than no votes: write `0`, or leave the seat out"
+        }
         _ if text.contains(['.', ',']) && !text.contains(char::is_alphabetic) => UNIT,
         _ if text.bytes().all(|byte| byte.is_ascii_digit()) => "a table takes longer numbers: `--file shares.csv`",
         _ => DIGITS,

@@ -91,7 +91,7 @@ fn decimal_point(number: &str) -> Option<Doubt> {
 }
 
 /// Checks a rate, a length of time, or the right side of an experiment's constraint.
-fn in_text(key: &str, text: &str) -> Option<Doubt> {
+pub(super) fn in_text(key: &str, text: &str) -> Option<Doubt> {
     let words: Vec<&str> = text.split_whitespace().collect();
     if key == "constraints" {
         return text.split([' ', '<', '>', '=']).find_map(decimal_point);

@@ -151,6 +151,9 @@ impl<'t> Line<'t> {
         // Some put such a mark between thousands.
         let in_number = |at: usize| at > 0 && is_digit(code.as_bytes().get(at - 1));
         let is_quote = |(at, letter): &(usize, char)| "“”„‟‘’‚‛«»`´".contains(*letter) && !in_number(*at);
+        if code.starts_with("```") {
+            return one(0, 3, "expected TOML, found a Markdown code fence".into(), "remove this line and the closing one");
+        }
         if let Some((at, quote)) = code.char_indices().find(is_quote) {
             let hint = "type `\"` there; word processors turn quotes";
             return one(at, quote.len_utf8(), format!("expected a straight quote, found `{quote}`"), hint);

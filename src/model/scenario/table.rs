@@ -4,7 +4,7 @@ use super::file::held::TokenAmount;
 use super::file::people::ColumnsFile;
 use super::file::{Attention, Law, MemberFile, NonNegative, Number, Rate};
 use super::problem::{Problem, Severity};
-use super::register::{Chosen, Register, is_missing};
+use super::register::{Chosen, Register};
 use super::wording;
 use super::{Distribution, file::ratio_of};
 use folkmoot_base::units::Ratio;
@@ -54,7 +54,7 @@ fn member(register: &mut Register, columns: &[(usize, &str)], row: usize) -> Mem
     for &(column, name) in columns {
         let at = (row, column);
         match name {
-            _ if is_missing(register.text(row, column)) => {}
+            _ if register.is_missing(at) => {}
             "attention" => member.attention = small(register, at, Rate::EXPECTED, attention),
             "context" => member.context = small(register, at, "a share between 0 and 1", share),
             "theta" => member.theta = small(register, at, "a number", |cell| Number::new(cell.parse().ok()?)),

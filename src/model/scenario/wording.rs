@@ -26,7 +26,7 @@ pub fn reworded(message: &str) -> (String, Option<String>) {
             let wants_number = ["number", "amount", "u8", "u32", "u64"].iter().any(|word| expected.contains(word));
             let number = quoted.filter(|_| wants_number);
             let hint = number.and_then(|text| match text.parse::<f64>() {
-                Ok(_) if !has_two_meanings(text) => Some(format!("leave the quotes out: `{text}`")),
+                Ok(number) if number.is_finite() && !has_two_meanings(text) => Some(format!("leave the quotes out: `{text}`")),
                 _ => plainly(text).or_else(|| without_unit(text)),
             });
             let hint = hint.or_else(|| braces(found, expected).map(str::to_owned));

@@ -6,7 +6,7 @@ use super::words;
 use crate::event::{Event, Outcome};
 use crate::world::{Closing, World};
 use folkmoot_base::rules::choice::{Mark, WHOLE};
-use folkmoot_base::units::{Money, Tick};
+use folkmoot_base::units::{Money, ProposalId, Tick};
 use serde_json::{Map, Value, json};
 
 /// One object: `day`, `tick`, `event`; `proposal` and `party` where there are any; then what the event has besides.
@@ -41,19 +41,7 @@ fn besides(names: &Names, world: &World, event: &Event) -> Vec<(&'static str, Va
     let money = |amount: Money| json!(amount.major());
     match *event {
         Event::KeptBack(source) => vec![("source", json!(scenario.sources[source.idx()].name))],
-        Event::Submitted(p) => {
-            let (table, at, source) = (world.proposals(), p.idx(), names.source(world, p));
-            vec![
-                ("source", json!(source.name)),
-                ("kind", json!(scenario.kinds[source.kind.idx()].name)),
-                ("proposer", json!(names.party(table.proposer()[at]))),
-                ("cost", money(table.cost()[at])),
-                ("worth", json!(table.worth()[at])),
-                ("risk", json!(table.risk()[at])),
-                ("adversary", json!(table.adversary()[at])),
-                ("would_divert", money(table.diverted()[at])),
-            ]
-        }
+        Event::Submitted(p) => submitted(names, world, p),
         Event::StageOpened(p, stage) => {
             let stage = names.stage(world, p, stage);
             vec![("stage", json!(stage.name)), ("body", json!(names.decider(world, p, stage).map(|body| &body.name)))]
@@ -110,6 +98,20 @@ fn besides(names: &Names, world: &World, event: &Event) -> Vec<(&'static str, Va
         | Event::Voided(_)
         | Event::Chose(_) => Vec::new(),
     }
+}
+
+fn submitted(names: &Names, world: &World, proposal: ProposalId) -> Vec<(&'static str, Value)> {
+    let (table, at, source) = (world.proposals(), proposal.idx(), names.source(world, proposal));
+    vec![
+        ("source", json!(source.name)),
+        ("kind", json!(names.scenario.kinds[source.kind.idx()].name)),
+        ("proposer", json!(names.party(table.proposer()[at]))),
+        ("cost", json!(table.cost()[at].major())),
+        ("worth", json!(table.worth()[at])),
+        ("risk", json!(table.risk()[at])),
+        ("adversary", json!(table.adversary()[at])),
+        ("would_divert", json!(table.diverted()[at].major())),
+    ]
 }
 
 /// What stood behind each side when a stage ended; nothing where nobody was asked.

@@ -85,11 +85,7 @@ impl Scene<'_> {
             Event::Confessed(_) => format!("{who} give{s} the adversary away"),
             Event::Bribed(_, _, amount) => format!("{who} agree{s} to support it for {}", money(amount)),
             Event::Voided(_) => "it is void: whoever asked has lost the right to ask".to_owned(),
-            Event::Locked(source, stage) => {
-                let seats = self.world.seats();
-                let left = counted(seats.row(seats.row_of(source, stage)).electorate.seats, "seat");
-                format!("{} is locked: with {left} left, nothing can pass even if all agree", self.stage_of(source, stage))
-            }
+            Event::Locked(source, stage) => self.locked(source, stage),
             Event::Unlocked(source, stage) => format!("{} is no longer locked", self.stage_of(source, stage)),
             Event::Captured(means) => format!("the organisation counts as captured: {}", words::means(means)),
             Event::Drawn(..) => format!("{who} {are} drawn for it"),
@@ -101,6 +97,12 @@ impl Scene<'_> {
             Event::Recalled(body) => format!("the holders of {} are recalled", self.names.body(body)),
             Event::TookPart(_, part, entitled) => format!("{} of {} took part", words::people(part), count(entitled)),
         }
+    }
+
+    fn locked(&self, source: SourceId, stage: StageId) -> String {
+        let seats = self.world.seats();
+        let left = counted(seats.row(seats.row_of(source, stage)).electorate.seats, "seat");
+        format!("{} is locked: with {left} left, nothing can pass even if all agree", self.stage_of(source, stage))
     }
 
     fn stage_of(&self, source: SourceId, stage: StageId) -> String {

@@ -104,14 +104,6 @@ impl Figure {
         }
     }
 
-    /// What it shows to stand before fractions, if it does.
-    pub fn mark(self) -> Option<char> {
-        match self {
-            Figure::One(_, mark) => mark,
-            Figure::Two(..) => None,
-        }
-    }
-
     /// The number in plain digits, where `mark` stands before fractions; `None` if it has two meanings and no mark is known.
     pub fn under(self, mark: Option<char>) -> Option<String> {
         match (self, mark) {

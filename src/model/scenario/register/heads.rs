@@ -7,12 +7,13 @@ use crate::scenario::problem::Severity;
 use crate::scenario::wording;
 
 /// Other names of columns, as [`key`] writes them. For each column, an earlier line wins over a later one.
-const SYNONYMS: [(&str, &str); 7] = [
+const SYNONYMS: [(&str, &str); 8] = [
     ("name", "fullname membername member holder party organisation organization funder donor delegate owner"),
     ("name", ADDRESSES),
     ("tokens", "votingpower vp votes vote weight"),
     ("tokens", "balance tokenbalance shares holding holdings"),
-    ("tokens", "quantity amount value"),
+    ("tokens", "quantity"),
+    ("tokens", "amount value"),
     ("pledge", "pledged totalamountdonated contribution contributions donation donated"),
     ("pledge", "money deposit"),
 ];
@@ -87,7 +88,7 @@ impl Register {
                         Severity::Error,
                         self.heading_place(other),
                         message,
-                        &format!("choose one, as in `{}`", chosen.example),
+                        &format!("choose one, as in `{}`", chosen.example.replace("Balance", self.heading(one))),
                     );
                 }
                 [at, ..] => recognised.push((at, word)),

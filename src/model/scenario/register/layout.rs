@@ -5,7 +5,7 @@ use super::figure::Figure;
 use super::grid::{Grid, Row, Size, Unreadable, is_blank};
 use super::workbook;
 use crate::input::{Limit, MAX_CELL_BYTES, MAX_CELLS, TooLarge, decode};
-use crate::scenario::problem::Problem;
+use crate::scenario::problem::{Problem, Problems};
 use std::path::Path;
 use std::sync::Arc;
 
@@ -37,7 +37,7 @@ pub struct Layout {
 
 impl Layout {
     /// Reads a CSV file or a workbook. `shown` is the file as messages call it.
-    pub fn read(path: &Path, shown: &str, score: Score, max: Size) -> Result<Layout, Problem> {
+    pub fn read(path: &Path, shown: &str, score: Score, max: Size) -> Result<Layout, Problems> {
         const SAVE: &str = "save it from the spreadsheet as `.xlsx`, `.ods` or `CSV UTF-8`";
         let bytes = Limit::TABLE.read(path).map_err(|error| match crate::scenario::unreadable(shown, &error) {
             problem if TooLarge::of(&error).is_some() => problem,
@@ -62,12 +62,12 @@ impl Layout {
     }
 
     /// Reads a text with plain line feeds.
-    pub fn parse(text: String, shown: &str, score: Score, max: Size) -> Result<Layout, Problem> {
+    pub fn parse(text: String, shown: &str, score: Score, max: Size) -> Result<Layout, Problems> {
         let separator = separator(&text, score);
         Layout::split(text, separator, shown, score, max)
     }
 
-    fn split(text: String, separator: u8, shown: &str, score: Score, max: Size) -> Result<Layout, Problem> {
+    fn split(text: String, separator: u8, shown: &str, score: Score, max: Size) -> Result<Layout, Problems> {
         let source = Arc::new(Source { file: shown.to_owned(), text });
         let problem = |unreadable| problem(unreadable, &source, max);
         let (grid, mut rows) = Grid::parse(&source.text, separator, Size { rows: max.rows + HEAD, ..max }).map_err(problem)?;
@@ -75,9 +75,9 @@ impl Layout {
         let best = scores.enumerate().rev().max_by_key(|(_, score)| *score);
         let header = best.and_then(|(at, _)| rows.drain(..=at).next_back()).unwrap_or_default();
         if rows.len() > max.rows {
-            return Err(problem(Unreadable::TooManyRows));
+            return Err(problem(Unreadable::TooManyRows).into());
         } else if rows.len().saturating_mul(grid.filled(&header)) > MAX_CELLS {
-            return Err(problem(Unreadable::TooManyCells));
+            return Err(problem(Unreadable::TooManyCells).into());
         }
         // A table that was printed page by page, or pasted together, repeats its header.
         rows.retain(|row| !grid.texts(row).eq(grid.texts(&header)));

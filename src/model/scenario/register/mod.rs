@@ -23,7 +23,6 @@ pub use faults::{Place, and_alike};
 pub use figure::Figure;
 pub use heads::Chosen;
 pub use names::repeated;
-pub use numbers::is_missing;
 pub use points::PointTable;
 
 use super::problem::{Problem, Problems, Severity};
@@ -38,9 +37,9 @@ use std::sync::Arc;
 /// The largest table of members: as wide as a spreadsheet.
 const SIZE: Size = Size { rows: MAX_ROWS, columns: 16_384 };
 
-/// How a footnote begins, in lower case.
+/// How a footnote begins, in lower case. The first three may also begin the name of a member.
 const FOOTNOTES: [&str; 10] =
-    ["*", "#", "source:", "note:", "notes:", "as of ", "generated ", "exported ", "last updated", "page "];
+    ["*", "#", "page ", "source:", "note:", "notes:", "as of", "generated ", "exported ", "last updated"];
 
 /// What to do about a name that two have.
 pub const NAMED_TWICE: &str = "give each a name of its own; whoever acts as one has one row with what both have";
@@ -69,6 +68,8 @@ pub struct Register {
     is_export: bool,
     /// The mark before decimals, where the table shows it.
     mark: Option<char>,
+    /// By column.
+    decimals: Vec<numbers::Decimals>,
     notes: Vec<Problem>,
     faults: Faults,
 }
@@ -101,7 +102,7 @@ impl Register {
         let columns = grid.texts(&header).take(grid.filled(&header)).map(str::to_lowercase).collect();
         crate::reuse::with_defaults!(Register {
             source, grid, header, rows, separator, is_workbook, notes, columns;
-            ignored, figures, name_columns, profiles, namesakes, is_export, mark, faults
+            ignored, figures, name_columns, profiles, namesakes, is_export, mark, decimals, faults
         })
     }
 
@@ -136,7 +137,9 @@ impl Register {
     /// Runs every check of a table of members: sums, names and currencies. `amounts` are the columns that a sum would add up.
     pub fn check_holders(&mut self, amounts: &[usize]) {
         let name = self.column("name");
+        amounts.iter().for_each(|column| self.check_split(*column));
         self.check_members(name, amounts);
+        self.check_last_row(name);
         let total = (0..self.columns.len()).find(|at| heads::key(self.heading(*at)) == "totalamountdonated");
         match (name, self.column("profile").zip(total)) {
             (Some(name), Some((profile, total))) => self.merge_profiles(name, profile, total),
@@ -241,7 +244,8 @@ impl Register {
         let is_footnote = |row: &usize| {
             let mut cells = self.grid.texts(&self.rows[*row]).filter(|cell| !cell.is_empty());
             let first = cells.next().unwrap_or_default().to_lowercase();
-            FOOTNOTES.iter().any(|start| first.starts_with(start)) && cells.all(|cell| Figure::read(cell).is_none())
+            let has_number = cells.any(|cell| Figure::read(cell).is_some());
+            FOOTNOTES[if has_number { 3 } else { 0 }..].iter().any(|start| first.starts_with(start))
         };
         let n_footnotes = (0..self.n_rows()).rev().take_while(is_footnote).count();
         self.leave_out(

@@ -136,6 +136,19 @@ impl Register {
         }
     }
 
+    /// Warns of a last row that a blank line sets apart from all the others.
+    pub(super) fn check_last_row(&mut self, name: Option<usize>) {
+        let Some(last) = self.n_rows().checked_sub(1).filter(|last| *last >= 3) else { return };
+        let (start, end) = (self.place_of_row(last - 1).span.end, self.place_of_row(last).span.start);
+        let between = &self.source.text[start..end];
+        let is_apart = between.matches('\n').count() > 1 && !between.contains(char::is_alphanumeric);
+        if is_apart && self.line(last - 1) - self.line(0) == last - 1 {
+            let column = self.label_column(last, name);
+            let message = format!("`{}` stands below a blank row, and counts as a member", self.text(last, column));
+            self.report(None, Severity::Warning, self.place(last, column), message, "remove the row if it is a note");
+        }
+    }
+
     /// Returns the column that says what a row is: its name, or else its first cell that is not blank.
     pub(super) fn label_column(&self, row: usize, name: Option<usize>) -> usize {
         let others = (0..self.columns.len()).filter(|at| !self.is_ignored(*at));

@@ -3,49 +3,108 @@
 use super::Register;
 use super::currency::Currency;
 use super::figure::Figure;
+use crate::scenario::plain::is_thousands;
 use crate::scenario::problem::Severity;
 
 /// Returns whether a cell has no value: it is empty, or says so as R, pandas and databases do.
-pub fn is_missing(cell: &str) -> bool {
+pub(super) fn is_missing(cell: &str) -> bool {
     ["", "NA", "N/A", "NaN", "NULL", "None"].iter().any(|word| word.eq_ignore_ascii_case(cell))
 }
 
+/// What the numbers with one meaning show of a column's format.
+#[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Decimals {
+    #[default]
+    None,
+    Some,
+    Three,
+}
+
+fn is_money(cell: &str) -> bool {
+    Figure::currency(cell).is_some_and(Currency::has_two_decimals)
+}
+
 impl Register {
+    /// Returns whether a cell has no value, with a note if it says so in a word.
+    pub fn is_missing(&mut self, (row, column): (usize, usize)) -> bool {
+        let cell = self.text(row, column);
+        let is_missing = is_missing(cell);
+        if is_missing && !cell.is_empty() {
+            let (message, hint) = (format!("reading `{cell}` as an empty cell"), "the member gets its group's value");
+            self.report(Some("missing"), Severity::Note, self.place(row, column), message, hint);
+        }
+        is_missing
+    }
+
+    /// Warns of an amount such as `1,500` that was not quoted, so that its last digits fell into a column of texts.
+    pub(super) fn check_split(&mut self, column: usize) {
+        let next = |row| self.text(row, column + 1);
+        let has_texts = (0..self.n_rows()).any(|row| next(row).contains(char::is_alphabetic));
+        let split = (0..self.n_rows()).find(|row| is_thousands(self.text(*row, column), next(*row)));
+        if let Some(row) = split.filter(|_| has_texts && self.separator == b',' && !self.is_workbook) {
+            let message = format!("`{},{}` is read as two cells", self.text(row, column), next(row));
+            self.report(None, Severity::Warning, self.place(row, column), message, "if it is one number, remove the comma");
+        }
+    }
+
     /// The number in a cell, in plain digits: `1234.5`. `None`, and a fault, if it is none or has two meanings.
     pub fn number(&mut self, (row, column): (usize, usize), expected: &'static str, hint: &str) -> Option<String> {
         let (cell, at) = (self.text(row, column), (row, column));
-        let number = self.plain(cell);
-        if is_rounded_by_spreadsheet(cell) && number.is_some() {
-            let message = format!("`{cell}` may have been rounded by a spreadsheet");
-            let hint = "if it had more digits, give the column a number format without an exponent, and save it again";
-            self.report(Some("rounded"), Severity::Warning, self.place(row, column), message, hint);
-        } else if let (None, Some(Figure::Two(whole, _, behind))) =
-            (&number, number.is_none().then(|| Figure::read(cell)).flatten())
-        {
-            let hint = format!("write `{whole}{behind}`, or `{whole}.{behind}0` if the last three digits are a fraction");
-            self.fault(at, "a number with one meaning", &hint);
-        } else if number.is_none() {
-            self.fault(at, expected, specific_hint(cell, expected).unwrap_or(hint));
+        let figure = Figure::read(cell);
+        let number = figure.clone().and_then(|figure| self.meaning(figure, cell));
+        match (figure, &number) {
+            (Some(Figure::Two(whole, mark, behind)), _) if number.is_none() || self.is_unsettled(at, mark, &behind) => {
+                let hint = format!("write `{whole}{behind}`, or `{whole}.{behind}0` if the last three digits are a fraction");
+                self.fault(at, "a number with one meaning", &hint);
+                return None;
+            }
+            (_, None) => self.fault(at, expected, specific_hint(cell, expected).unwrap_or(hint)),
+            _ if is_rounded_by_spreadsheet(cell) => {
+                let message = format!("`{cell}` may have been rounded by a spreadsheet");
+                let hint = "if it had more digits, give the column a number format without an exponent, and save it again";
+                self.report(Some("rounded"), Severity::Warning, self.place(row, column), message, hint);
+            }
+            _ => {}
         }
         number
     }
 
     /// Returns a cell in plain digits; `None` if it is no number or has two meanings.
     pub(super) fn plain(&self, cell: &str) -> Option<String> {
-        match Figure::read(cell)? {
-            Figure::Two(whole, _, behind) if self.mark.is_none() => {
-                Figure::currency(cell).is_some_and(Currency::has_two_decimals).then(|| whole + &behind)
-            }
+        self.meaning(Figure::read(cell)?, cell)
+    }
+
+    fn meaning(&self, figure: Figure, cell: &str) -> Option<String> {
+        match figure {
+            Figure::Two(whole, _, behind) if is_money(cell) => Some(whole + &behind),
             figure => figure.under(self.mark),
         }
     }
 
+    /// Returns whether a cell such as `50.000` keeps two meanings although its mark is the table's decimal mark. A fraction needs the
+    /// evidence of its own column, and one that ends in a zero needs a column with three decimals. Money has none.
+    fn is_unsettled(&self, (row, column): (usize, usize), mark: char, behind: &str) -> bool {
+        let shown = self.decimals.get(column).copied().unwrap_or_default();
+        self.mark == Some(mark)
+            && match is_money(self.text(row, column)) {
+                true => shown != Decimals::None,
+                false => shown < if behind.ends_with('0') { Decimals::Three } else { Decimals::Some },
+            }
+    }
+
     /// Finds the decimal mark from the numbers that have one meaning, if they agree.
     pub(super) fn infer_mark(&mut self) {
-        let cells = (0..self.n_rows()).flat_map(|row| self.figures.iter().map(move |column| (row, *column)));
-        let mut marks = cells.filter_map(|(row, column)| Figure::read(self.text(row, column))?.mark());
-        if let Some(first) = marks.next() {
-            self.mark = marks.all(|mark| mark == first).then_some(first);
+        let (mut marks, mut decimals) = (Vec::new(), vec![Decimals::None; self.columns.len()]);
+        for (row, column) in (0..self.n_rows()).flat_map(|row| self.figures.iter().map(move |column| (row, *column))) {
+            if let Some(Figure::One(number, Some(mark))) = Figure::read(self.text(row, column)) {
+                let has_three = number.split_once('.').is_some_and(|(_, fraction)| fraction.len() == 3);
+                decimals[column] = decimals[column].max(if has_three { Decimals::Three } else { Decimals::Some });
+                marks.extend((!marks.contains(&mark)).then_some(mark));
+            }
+        }
+        self.decimals = decimals;
+        if let [first, ..] = marks[..] {
+            self.mark = (marks.len() == 1).then_some(first);
         } else if let Some((row, column, group)) = self.figures.iter().find_map(|column| self.shows_thousands(*column)) {
             self.mark = Some(if group == ',' { '.' } else { ',' });
             let cell = self.text(row, column);
@@ -97,6 +156,7 @@ fn is_rounded_by_spreadsheet(cell: &str) -> bool {
 fn specific_hint(cell: &str, expected: &str) -> Option<&'static str> {
     match cell {
         _ if cell.starts_with('#') => Some("the spreadsheet could not compute it: fix the formula, and save again"),
+        _ if cell.starts_with('=') => Some("the formula has no stored value: open the file in a spreadsheet, and save it again"),
         _ if cell.starts_with('(') => Some("brackets mean less than 0, which nobody has: correct it, or take the row out"),
         "-" | "\u{2013}" | "\u{2014}" => Some("a dash is no number: write 0 for none"),
         _ if cell.ends_with('%') && !expected.contains("share") && !expected.contains("per") => {

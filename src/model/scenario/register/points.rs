@@ -5,7 +5,7 @@ use super::figure::Figure;
 use super::grid::Size;
 use super::heads::key;
 use super::layout::Layout;
-use crate::scenario::plain::is_counted;
+use crate::scenario::plain::{in_text, is_counted};
 use crate::scenario::problem::{Problem, Problems, Severity};
 use crate::scenario::{CATALOGUE, wording};
 use std::ops::Range;
@@ -118,6 +118,9 @@ impl Register {
     fn value(&mut self, row: usize, column: usize, is_counted: bool) -> Spanned {
         let cell = self.text(row, column).to_owned();
         let truth = TRUTHS.iter().find(|(_, words)| words.split(' ').any(|word| word.eq_ignore_ascii_case(&cell)));
+        if let Some((message, hint)) = in_text("", &cell) {
+            self.report(Some("doubt"), Severity::Warning, self.place(row, column), message, &hint);
+        }
         let percent = cell.strip_suffix('%').and_then(as_fraction);
         let is_toml = || cell.parse::<toml::Value>().is_ok();
         let value = match Figure::read(&cell) {

@@ -127,8 +127,10 @@ impl Register {
             label => label,
         };
         let labels: Vec<Label> = rows.clone().map(label).collect();
+        // A program that writes a workbook may store a formula without its value.
+        let is_formula = |row| amounts.iter().any(|column| self.text(row, *column).starts_with("=SUM("));
+        let mut is_sum: Vec<bool> = rows.clone().map(|row| labels[row] == Label::Sum && is_formula(row)).collect();
         let amounts: Vec<Amounts> = amounts.iter().map(|column| self.amounts(*column)).collect();
-        let mut is_sum = vec![false; rows.len()];
         for column in amounts.iter().filter(|_| labels.iter().any(|label| *label != Label::Member)) {
             is_sum.iter_mut().zip(column.labelled_sums(&labels)).for_each(|(is_sum, found)| *is_sum |= found);
         }

@@ -38,8 +38,11 @@ pub fn sheets(bytes: &[u8]) -> Result<Vec<(String, String)>, &'static str> {
         if let Sheets::Xlsx(workbook) = &mut workbook {
             // Cell by cell: as a range, one stray cell in a far corner would take gigabytes.
             let mut cells = workbook.worksheet_cells_reader(&name).map_err(|_| DAMAGED)?;
-            while let Some(cell) = cells.next_cell().map_err(|_| DAMAGED)? {
-                csv.push(cell.get_position(), &cell.get_value().clone().into())?;
+            while let Some(cell) = cells.next_cell_with_formula().map_err(|_| DAMAGED)? {
+                match (cell.value.into(), cell.formula) {
+                    (Data::Empty, Some(formula)) => csv.push(cell.pos, &Data::String(format!("={formula}")))?,
+                    (value, _) => csv.push(cell.pos, &value)?,
+                }
             }
         } else {
             let range = workbook.worksheet_range(&name).map_err(|_| DAMAGED)?;
