@@ -125,7 +125,12 @@ impl Finding {
         });
         let slower = trials.surely_more(Row::Wait, pair).filter(|days| *days >= HALF_A_DAY);
         let slower = slower.map(|days| {
-            format!("{} decision takes {} longer.", if dearer.is_some() || worse.is_some() { "A" } else { "But a" }, span(days))
+            let kind = trials.kind_of_wait().map_or_else(String::new, |kind| format!(" on \u{2018}{kind}\u{2019}"));
+            format!(
+                "{} decision{kind} takes {} longer.",
+                if dearer.is_some() || worse.is_some() { "A" } else { "But a" },
+                span(days)
+            )
         });
         let price: Vec<String> = [also, dearer, worse, slower, third(report)].into_iter().flatten().collect();
         Finding { title, price: price.join(" ") }

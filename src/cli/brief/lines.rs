@@ -19,7 +19,11 @@ pub fn lines(brief: &Brief, sign: &str) -> Vec<Aspect> {
         (Row::Stopped, "Good requests stopped", "of 100 such".to_owned()),
         (Row::Open, "Left undecided", "of 100 requests, at the end".to_owned()),
         (Row::Unpaid, "No money left", "of 100 requests that were accepted".to_owned()),
-        (Row::Wait, "Wait for a decision", "half wait no longer".to_owned()),
+        (
+            Row::Wait,
+            "Wait for a decision",
+            trials.kind_of_wait().map_or("half wait no longer".to_owned(), |kind| format!("median of {kind} decisions")),
+        ),
         (Row::Long, "One in ten waits", "so long or longer".to_owned()),
         (Row::Failed, "At a standstill in the end", "of 100; no money, no people, or no decision for 90 days".to_owned()),
     ];

@@ -130,7 +130,9 @@ pub fn bounds(found: &Paired) -> (f64, f64) {
 /// # Errors
 /// When the machine has no room for the runs.
 pub fn brief(request: &BriefRequest, stop: &AtomicBool, seen: &mut dyn FnMut(usize)) -> Result<Option<Brief>, Error> {
-    let mut live = |scenarios: &[Scenario], trials: Range<u64>| Trials::run(scenarios, trials, request.threads, stop);
+    let wait = trials::wait_of_changed_kind(request.scenarios);
+    let mut live =
+        |scenarios: &[Scenario], trials: Range<u64>| Trials::run_with(wait.clone(), scenarios, trials, request.threads, stop);
     let first_day: Vec<Vec<[Option<f64>; 2]>> = request.scenarios.iter().map(votes::first_day).collect();
     let deciding: Vec<Option<usize>> = first_day.iter().map(|groups| votes::most(groups)).collect();
     let questions = if request.screened > 0 { questions(request.scenarios, request.numbers, &deciding) } else { Vec::new() };

@@ -74,6 +74,8 @@ struct Trial {
 pub struct Trials {
     /// By rule set.
     of: Vec<Vec<Trial>>,
+    /// The kind of decision that [`Row::Wait`] is about, and the id of its wait; `None` for all kinds.
+    wait: Option<(String, String)>,
 }
 
 /// The metric of the money that was paid in.
@@ -85,17 +87,35 @@ impl Trials {
     /// # Errors
     /// When the machine has no room for the runs.
     pub fn run(scenarios: &[Scenario], trials: Range<u64>, threads: usize, stop: &AtomicBool) -> Result<Option<Trials>, Error> {
-        let common = Row::ALL.map(Row::metric).into_iter().chain([PAID_IN]).map(str::to_owned);
+        Trials::run_with(wait_of_changed_kind(scenarios), scenarios, trials, threads, stop)
+    }
+
+    /// Runs like [`Trials::run`], and measures the wait of the given kind.
+    pub(super) fn run_with(
+        wait: Option<(String, String)>,
+        scenarios: &[Scenario],
+        trials: Range<u64>,
+        threads: usize,
+        stop: &AtomicBool,
+    ) -> Result<Option<Trials>, Error> {
+        let wait_id = wait.as_ref().map(|(_, id)| id.as_str());
+        let common = Row::ALL.map(Row::metric).into_iter().chain([PAID_IN]).chain(wait_id).map(str::to_owned);
         let mut metrics: Vec<String> = common.chain(scenarios.iter().flat_map(decisive_shares)).collect();
         metrics.sort();
         metrics.dedup();
         let ensemble = Ensemble { scenarios: scenarios.iter().collect(), replicates: trials, metrics: &metrics, threads };
-        let of = |runs: Vec<Run>| runs.iter().map(|run| trial(&scenarios[run.point], &metrics, run)).collect();
-        Ok(ensemble.rows(stop, || ())?.map(|rows| Trials { of: rows.into_iter().map(of).collect() }))
+        let of = |runs: Vec<Run>| runs.iter().map(|run| trial(&scenarios[run.point], &metrics, wait_id, run)).collect();
+        Ok(ensemble.rows(stop, || ())?.map(|rows| Trials { of: rows.into_iter().map(of).collect(), wait: wait.clone() }))
+    }
+
+    /// Returns the kind of decision that [`Row::Wait`] is about; `None` if it is about all kinds.
+    pub fn kind_of_wait(&self) -> Option<&str> {
+        self.wait.as_ref().map(|(kind, _)| kind.as_str())
     }
 
     /// Adds those that come after these.
     pub fn extend(&mut self, more: Trials) {
+        self.wait = more.wait;
         self.of.resize(more.of.len(), Vec::new());
         self.of.iter_mut().zip(more.of).for_each(|(of, more)| of.extend(more));
     }
@@ -160,18 +180,27 @@ fn typical(row: Row, mut values: Vec<f64>) -> Option<f64> {
     quantile(&values, 0.5)
 }
 
+/// Returns the name of the only kind of decision whose route differs between the scenarios, and the id of its wait.
+pub(super) fn wait_of_changed_kind(scenarios: &[Scenario]) -> Option<(String, String)> {
+    let route = |set: usize, name: &str| scenarios[set].kinds.iter().find(|kind| kind.name == name).map(|kind| &kind.route);
+    let mut waits = folkmoot_model::metrics::waits_by_kind(&Vec::from_iter(scenarios));
+    waits.retain(|(kind, _)| (1..scenarios.len()).any(|set| route(set, kind) != route(0, kind)));
+    waits.pop().filter(|_| waits.is_empty()).map(|(kind, id)| (kind.to_owned(), id))
+}
+
 /// By group, the id of the metric that says what it turned.
 fn decisive_shares(scenario: &Scenario) -> impl Iterator<Item = String> {
     scenario.groups.iter().map(|group| format!("decisive_share_{}", snake_case(&group.name)))
 }
 
 /// What is kept of a run with these metrics.
-fn trial(scenario: &Scenario, metrics: &[String], run: &Run) -> Trial {
+fn trial(scenario: &Scenario, metrics: &[String], wait_id: Option<&str>, run: &Run) -> Trial {
     let value = |id: &str| run.metrics[metrics.iter().position(|metric| metric == id)?];
     let mut rows = Row::ALL.map(|row| value(row.metric()));
     for row in [Row::Wait, Row::Long].map(|row| row as usize) {
         rows[row] = rows[row].or((run.status == Status::Ok).then_some(scenario.clock.days(scenario.horizon)));
     }
+    rows[Row::Wait as usize] = wait_id.map_or(rows[Row::Wait as usize], value);
     rows[Row::Failed as usize] = rows[Row::Failed as usize].map(|survived| 1.0 - survived);
     Trial { rows, paid_in: value(PAID_IN).unwrap_or(0.0), turned: decisive_shares(scenario).map(|id| value(&id)).collect() }
 }
