@@ -3,9 +3,11 @@
 use crate::cli::{Place, stdout};
 use folkmoot::engine::Simulation;
 use folkmoot::event::{Event, Outcome};
+use folkmoot::experiment::brief::{Row, Trials};
 use folkmoot::metrics::{Columns, Record};
 use folkmoot::scenario::Scenario;
 use std::fs;
+use std::sync::atomic::AtomicBool;
 
 /// A board that decides on one stream of requests; `more` adds to its last table and may add others.
 fn board(rule: &str, more: &str) -> String {
@@ -85,6 +87,8 @@ fn a_stage_that_nothing_can_pass_is_locked_and_decides_nothing() {
     for (rule, is_locked) in [
         ("council = { body = \"board\", approvals = 3 }", true),
         ("council = { body = \"board\", approvals = 2 }", false),
+        ("council = { body = \"board\", approvals = 2 }\nrecuse = \"proposer\"", true),
+        ("council = { body = \"board\", approvals = 3 }\nlapses_after = \"9 days\"\non_lapse = \"continue\"", true),
         ("vote = { body = \"board\", period = \"3 days\", quorum = { participation_weight = 3 } }", true),
         ("vote = { body = \"board\", period = \"3 days\", quorum = { participation = \"100%\" } }", false),
     ] {
@@ -133,6 +137,12 @@ fn the_wait_is_reported_for_the_kind_that_the_rule_belongs_to() {
         .expect("it can be written");
     let summary = stdout(&place.folkmoot(&["run", "two.toml", "--replicates", "8"])).replace('\n', " ");
     assert!(summary.contains("A decision on `grants` takes 2 days longer."), "{summary}");
+    let sets = [board(rule, other), board("timelock = { delay = \"9 days\" }", other)].map(|text| parse(&text));
+    let trials = Trials::run(&sets, 0..4, 1, &AtomicBool::new(false)).expect("there is memory").expect("nobody stops it");
+    assert_eq!(
+        (trials.kind_of_wait(), [0, 1].map(|set| trials.typical(set, Row::Wait))),
+        (Some("grants"), [Some(11.0), Some(9.0)])
+    );
 }
 
 #[test]

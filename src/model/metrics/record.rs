@@ -229,8 +229,12 @@ impl<'s> Record<'s> {
 
     /// So many of the decisions in which somebody had a part, as a share; `None` where nobody's part can be told.
     pub fn share_of_decisions(&self, part: u32) -> Option<f64> {
-        // Somebody may have had a part in an earlier stage of what was then refused automatically.
-        share_of(f64::from(part), self.n_decisions() + f64::from(self.n_automatic)).filter(|_| tells_parts(self.scenario))
+        self.per_ending(f64::from(part)).filter(|_| tells_parts(self.scenario))
+    }
+
+    /// Divides by the decisions and the automatic refusals, in whose stages members also take part.
+    pub(super) fn per_ending(&self, total: f64) -> Option<f64> {
+        share_of(total, self.n_decisions() + f64::from(self.n_automatic))
     }
 
     /// Decisions of the last so many days, after the warm-up, latest first.

@@ -160,7 +160,7 @@ pub const METRICS: &[Metric] = &[
         is_headline: true,
         definition: "Hours that people spent on reading, meeting, voting and judging, per decision.",
         source: "guides: context and attention",
-        value: Value::OfRun(|r| share_of(r.governing_hours, r.decisions().count() as f64)),
+        value: Value::OfRun(|r| r.per_ending(r.governing_hours)),
     },
 ];
 

@@ -24,7 +24,11 @@ pub fn of_run(scene: &Scene) -> Vec<String> {
     if open > 0 {
         parts.push(format!("{open} still open"));
     }
-    let done = n(&|row| table.completed()[row] != Tick::NEVER);
+    let is_paid_at_once =
+        |row: usize| scene.names.scenario.sources[table.source()[row].idx()].pays == crate::scenario::Pays::AtOnce;
+    let done = n(&|row| {
+        table.completed()[row] != Tick::NEVER || is_paid_at_once(row) && table.outcome()[row] == Some(Outcome::Executed)
+    });
     let all = counted(n(&|_| true), "proposal");
     let executed = |row: usize| table.outcome()[row] == Some(Outcome::Executed);
     let stopped = |row: usize| matches!(table.outcome()[row], Some(Outcome::Rejected | Outcome::Lapsed | Outcome::Withdrawn));

@@ -3,8 +3,9 @@
 use super::World;
 use crate::event::Event;
 use crate::reuse::reusable;
-use folkmoot_base::rules::{Guard, Next, Stage};
-use folkmoot_base::units::{BodyId, PartyId, SourceId, StageId};
+use crate::scenario::Source;
+use folkmoot_base::rules::{Count, Ending, Facts, Next, Side, Stage};
+use folkmoot_base::units::{BodyId, Money, PartyId, SourceId, StageId, Ticks};
 
 /// Which stages are locked.
 #[derive(Default)]
@@ -35,31 +36,59 @@ impl World<'_> {
             for (place, stage) in self.scenario.kinds[source.kind.idx()].route.iter().enumerate() {
                 let (id, stage_id) = (SourceId::at(at), StageId::at(place));
                 let row = self.seats.row_of(id, stage_id);
-                let is_locked = self.cannot_pass(stage, row);
+                let is_locked = stage.mechanism.is_locked(self.best_electorate(source, stage, row), &self.seats.row(row).groups);
                 if std::mem::replace(&mut self.locks.rows[row], is_locked) == is_locked {
                     continue;
                 }
                 // Sources of one kind share a stage unless each has its own body decide.
-                let decider = stage.decider.body(source.body);
-                if !sources[..at].iter().any(|other| other.kind == source.kind && stage.decider.body(other.body) == decider) {
+                let is_same = |(earlier, other): (usize, &Source)| {
+                    other.kind == source.kind
+                        && stage.decider.body(other.body) == stage.decider.body(source.body)
+                        && self.locks.rows[self.seats.row_of(SourceId::at(earlier), stage_id)] == is_locked
+                };
+                if !sources[..at].iter().enumerate().any(is_same) {
                     self.events.push(if is_locked { Event::Locked(id, stage_id) } else { Event::Unlocked(id, stage_id) });
                 }
             }
         }
     }
 
-    fn cannot_pass(&self, stage: &Stage, row: usize) -> bool {
-        let seats = self.seats.row(row);
-        // The next election fills empty seats while there are candidates.
-        let can_refill = |body: BodyId| {
-            let has_candidate =
-                |(party, seat): (PartyId, u32)| self.parties.active[party.idx()] && !self.seats.is_held(body, seat);
-            self.scenario.bodies[body.idx()].elected.is_some() && self.seats.chairs(body).zip(0..).any(has_candidate)
-        };
-        stage.mechanism.is_locked(seats.electorate, &seats.groups) && !seats.body.is_some_and(can_refill)
+    /// Returns the largest electorate that a proposal of the source can have. It lacks the proposer if every proposer must stand aside.
+    fn best_electorate(&self, source: &Source, stage: &Stage, row: usize) -> Side {
+        let (body, mut electorate, bodies) = (self.seats.row(row).body, self.seats.row(row).electorate, &self.scenario.bodies);
+        let Some(body) = body.filter(|_| stage.recuses_proposer && !stage.mechanism.is_alone()) else { return electorate };
+        let (deciding, proposing) = (&bodies[body.idx()], &bodies[source.body.idx()].groups);
+        if body == source.body || deciding.elected.is_none() && proposing.iter().all(|group| deciding.groups.contains(group)) {
+            let proposers =
+                self.seats.holders(row, &self.parties.active).filter(|(run, ..)| proposing.contains(&deciding.groups[*run]));
+            proposers.map(|(.., weight)| weight).min().into_iter().for_each(|weight| electorate.take(weight));
+        }
+        electorate
     }
 
-    /// Returns whether locked stages stop some proposals, and whether they stop all. Only sources that still have a proposer count.
+    /// Returns whether a stage is locked and the route leads nowhere from there.
+    fn is_dead_end(&self, source: SourceId, place: usize, stage: &Stage) -> bool {
+        let row = self.seats.row_of(source, StageId::at(place));
+        if !self.locks.is_locked(row) {
+            return false;
+        }
+        let all = self.best_electorate(&self.scenario.sources[source.idx()], stage, row);
+        let (count, groups) = (Count { yes: all, ..Count::default() }, &self.seats.row(row).groups);
+        let next = match stage.ending(&Facts { elapsed: Ticks(u32::MAX), count, groups, ..Facts::all_spoken(all) }) {
+            Some(Ending::Lapse) => stage.on_lapse,
+            _ => stage.on_block,
+        };
+        matches!(next, Next::Reject | Next::Revise { .. })
+    }
+
+    /// Returns whether a later election could fill an empty seat of the body.
+    fn can_refill(&self, body: BodyId) -> bool {
+        let is_candidate = |(party, seat): (PartyId, u32)| self.parties.active[party.idx()] && !self.seats.is_held(body, seat);
+        self.scenario.bodies[body.idx()].elected.is_some() && self.seats.chairs(body).zip(0..).any(is_candidate)
+    }
+
+    /// Returns whether locked stages stop some proposals, and whether they stop all for good. Only sources that still have a proposer
+    /// count.
     pub fn locked(&self) -> (bool, bool) {
         if !self.locks.rows.contains(&true) {
             return (false, false);
@@ -69,15 +98,15 @@ impl World<'_> {
             if !self.seats.members(source.body).any(|party| self.parties.active[party.idx()]) {
                 continue;
             }
-            let route = self.scenario.kinds[source.kind.idx()].route.iter().enumerate();
-            let is_final = |next| matches!(next, Next::Reject | Next::Revise { .. });
-            let mut locked = route.filter(|(place, stage)| {
-                is_final(stage.on_block)
-                    && is_final(stage.on_lapse)
-                    && self.locks.is_locked(self.seats.row_of(SourceId::at(at), StageId::at(*place)))
-            });
-            some |= locked.clone().next().is_some();
-            all &= locked.any(|(_, stage)| stage.guard == Guard::default());
+            let route = &self.scenario.kinds[source.kind.idx()].route;
+            let dead_ends = route.iter().enumerate().filter(|(place, stage)| self.is_dead_end(SourceId::at(at), *place, stage));
+            some |= dead_ends.clone().next().is_some();
+            let lasting =
+                dead_ends.filter(|(_, stage)| !stage.decider.body(source.body).is_some_and(|body| self.can_refill(body)));
+            // The route of a proposal changes only at the bounds of the guards.
+            let bounds = route.iter().flat_map(|stage| [stage.guard.cost_above, stage.guard.cost_at_most]).flatten();
+            let mut costs = bounds.map(|bound| bound + Money(1)).chain([Money(1)]);
+            all &= costs.all(|cost| lasting.clone().any(|(_, stage)| stage.guard.holds(cost)));
         }
         (some, some && all)
     }
