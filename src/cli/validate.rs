@@ -9,26 +9,27 @@ use std::process::ExitCode;
 
 const EXAMPLES: &str = "\
 Examples:
-  folkmoot validate          kind by kind, and what failed
+  folkmoot validate          results for each kind of test vector, and any failures
   folkmoot validate --json   the results as one JSON object
 
-A kind is answered by a `rule` (a state machine, a tally, an index), by `theory` (an equilibrium, a
-closed form) or by the `engine` (a closed form that a run confirms within 4.5 standard errors;
-`closed form only` where there is no run). Only the outputs that a vector has are compared, with its
-own tolerance.
+A test vector is a set of inputs with published outputs. Each kind of vector is checked against a
+`rule` (a state machine, a tally, an index), `theory` (an equilibrium, a closed form) or the
+`engine` (a closed form that a simulation must match within 4.5 standard errors; marked `closed form
+only` if nothing is simulated). Only the outputs that a vector lists are compared, using its own
+tolerance.
 
-A vector whose inputs make no sense fails alone, and it is said where they do not.
+A vector with an invalid input fails with an error that names it; the others are still checked.
 
-Exit codes: 0 nothing failed, 1 something did, 2 the file or a vector in it makes no sense.";
+Exit codes: 0 no vector failed; 1 a vector failed; 2 the file or one of its vectors is invalid.";
 
 /// The vectors that are checked unless `--vectors` names a file.
 const PUBLISHED: &str = include_str!("../../tests/vectors/published.json");
 
-/// Check rules, indices and closed forms against published numbers
+/// Check rules, indices and closed forms against published results
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Args {
-    /// File of vectors, schema `folkmoot-vectors/1` [default: the published vectors built into the program]
+    /// File of test vectors, schema `folkmoot-vectors/1` [default: the published vectors built into the program]
     #[arg(long, value_name = "FILE")]
     pub vectors: Option<PathBuf>,
     /// Print one JSON object instead of a table
@@ -45,7 +46,7 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let text = args.vectors.as_ref().map_or_else(|| Ok(PUBLISHED.to_owned()), |path| Limit::SMALL.read_text(path));
     let text = text.map_err(|error| match TooLarge::of(&error) {
         Some(size) => Failure::wrong(&file, &size.found, &size.expected, size.hint),
-        None => Failure::wrong(&file, &error.to_string(), "a file of vectors that can be read", "`--vectors FILE` names it"),
+        None => Failure::wrong(&file, &error.to_string(), "a readable file of test vectors", "check the path after `--vectors`"),
     })?;
     let malformed =
         |error: &VectorError| Failure::wrong(&format!("{file}: {}", error.place), &error.found, &error.expected, &error.hint);
@@ -69,7 +70,7 @@ fn sums(fared: &[Coverage]) -> [usize; 3] {
 }
 
 fn as_text(fared: &[Coverage]) -> String {
-    let header = ["kind", "answered by", "passed", "failed", "not covered", ""].map(str::to_owned);
+    let header = ["kind", "checked against", "passed", "failed", "not covered", ""].map(str::to_owned);
     let rows = fared.iter().map(|kind| {
         let count = |n: usize| if n == 0 { "-".to_owned() } else { n.to_string() };
         let (by, note) = told(kind);
@@ -101,8 +102,8 @@ fn lived(fared: &Coverage) -> String {
     let n = fared.observed.iter().map(|observed| observed.n).min().unwrap_or(0);
     let widest = fared.observed.iter().map(Observation::gap).fold(0.0, f64::max);
     let asked = fared.n_passed + fared.n_failed;
-    let lived = if fared.n_lived == asked { "run".to_owned() } else { format!("run for {} of {asked}", fared.n_lived) };
-    format!("{lived}: seed {}, n = {n} or more, at most {widest:.1} standard errors off", Plan::USUAL.seed)
+    let lived = if fared.n_lived == asked { "simulated".to_owned() } else { format!("simulated {} of {asked}", fared.n_lived) };
+    format!("{lived}: seed {}, n = {n} or more, within {widest:.1} standard errors", Plan::USUAL.seed)
 }
 
 fn as_json(fared: &[Coverage]) -> Value {

@@ -285,15 +285,15 @@ impl Motion<'_> {
         let stage = &self.route[id.idx()];
         let revises = [stage.on_pass, stage.on_block, stage.on_lapse].iter().any(|next| matches!(next, Next::Revise { .. }));
         let notes = [
-            (stage.judge != Judge::Nobody, "those who judge objections dismiss none"),
+            (stage.judge != Judge::Nobody, "no objection is dismissed"),
             (stage.mechanism.bond() > Money(0), "everybody can afford to object"),
-            (stage.mechanism.delegation().is_some(), "nobody passes a vote on"),
+            (stage.mechanism.delegation().is_some(), "no votes are delegated"),
             (stage.mechanism.draws(0).is_some(), "nobody appeals to a larger jury"),
             (self.scenario.panel(stage, 0).is_some(), "indices are means over all panels that may be drawn"),
             (self.election(id).is_some(), "seats as first elected"),
-            (self.lapses_onwards(id), "nobody keeps silent to let a stage lapse"),
+            (self.lapses_onwards(id), "nobody withholds a vote to let a stage lapse"),
             (revises, "a revision changes nobody's mind"),
-            (self.scenario.organisation.protest.is_some(), "no protest holds it back"),
+            (self.scenario.organisation.protest.is_some(), "no protest delays the proposal"),
         ];
         notes.into_iter().filter_map(|(holds, note)| holds.then_some(note))
     }

@@ -37,7 +37,7 @@ fn threshold_volunteer(given: &Input) -> Result<Value, VectorError> {
     let (n, needed) = (given.get("n")?.count()?, given.get("needed")?);
     let k = needed.count()?;
     if k == 0 || k > n {
-        return Err(needed.refused("at least one and at most all", "otherwise nobody's act turns anything"));
+        return Err(needed.refused("at least one and at most all", "otherwise no member is ever pivotal"));
     }
     let found = volunteers::threshold_volunteers(n, k, given.get("cost_over_benefit")?.real()?);
     Ok(json!({
@@ -63,7 +63,7 @@ fn granovetter_normal(given: &Input) -> Result<Value, VectorError> {
     let (value, sds) = (mean.real()?, given.get("sds")?.each(Input::real)?);
     let whole = if value > 1.0 { 100.0 } else { 1.0 };
     if !(0.0..whole).contains(&value) || value <= 0.0 {
-        return Err(mean.refused("a mean between nobody and everybody", "25 % is 0.25, or 25"));
+        return Err(mean.refused("a mean strictly between 0 % and 100 %", "25 % is 0.25, or 25"));
     }
     let fixed: Vec<f64> = sds.iter().map(|sd| whole * cascade::joined_share(value / whole, sd / whole)).collect();
     Ok(json!({ "critical_sd": whole * cascade::critical_sd(value / whole), "fixed_points": fixed }))
@@ -73,13 +73,13 @@ fn degroot(given: &Input) -> Result<Value, VectorError> {
     let trust = given.get("T")?;
     let share = |entry: &Input| entry.exact().map(|share| Fraction { num: share.num.into(), den: share.den.into() });
     let rows = trust.each(|row| row.each(share))?;
-    let hint = "nobody may listen to less or more than one whole, and somebody must be heard by all in the end";
-    let found =
-        influence::influence(&rows).ok_or_else(|| trust.refused("a square of rows that add up to 1, with one limit", hint))?;
+    let hint = "each member's weights must sum to 1, and some member must eventually influence all others";
+    let found = influence::influence(&rows)
+        .ok_or_else(|| trust.refused("a square matrix with rows that sum to 1 and a unique limit", hint))?;
     let first = given.get("x0")?;
     let opinions = first.each(Input::real)?;
     if opinions.len() != found.len() {
-        return Err(first.refused("one opinion for each row", "as many as there are rows"));
+        return Err(first.refused("one opinion for each row", "give as many opinions as the matrix has rows"));
     }
     let consensus: f64 = found.iter().zip(&opinions).map(|(share, opinion)| share.value() * opinion).sum();
     Ok(json!({ "influence": found.iter().map(Fraction::to_string).collect::<Vec<String>>(), "consensus": consensus }))
@@ -89,12 +89,13 @@ fn hegselmann_krause(given: &Input) -> Result<Value, VectorError> {
     const LIMIT: usize = 100_000;
     let update = given.get("update")?;
     if !update.text()?.starts_with("synchronous") {
-        return Err(update.refused("a synchronous update", "everybody moves at once"));
+        return Err(update.refused("a synchronous update", "all members must update at the same time"));
     }
     let first = given.get("x0")?.each(Input::signed)?;
     let reach = given.get("confidence")?;
-    let reach =
-        Some(reach.signed()?).filter(|reach| !reach.negative).ok_or_else(|| reach.refused("a number from 0", "a distance"))?;
+    let reach = Some(reach.signed()?)
+        .filter(|reach| !reach.negative)
+        .ok_or_else(|| reach.refused("a number of at least 0", "this input is a distance"))?;
     // Everything in one common unit.
     let unit = first.iter().map(|opinion| opinion.den).chain([reach.den]).fold(BigUint::from(1_u8), |unit, den| {
         let den = BigUint::from(den);
@@ -107,13 +108,13 @@ fn hegselmann_krause(given: &Input) -> Result<Value, VectorError> {
     };
     let opinions: Vec<BigInt> = first.iter().map(scaled).collect();
     let ended = opinions::bounded_confidence(&opinions, &scaled(&reach), &unit, LIMIT);
-    let ended = ended.ok_or_else(|| given.refused("opinions that settle", "no more than 100000 steps are made"))?;
+    let ended = ended.ok_or_else(|| given.refused("opinions that converge", "the limit is 100 000 steps"))?;
     Ok(json!({ "cluster_sizes": ended.sizes, "cluster_positions": ended.positions, "steps_until_fixed": ended.steps }))
 }
 
 fn odd(n: &Input) -> Result<u32, VectorError> {
     let voters = n.count()?;
-    if voters % 2 == 1 { Ok(voters) } else { Err(n.refused("an odd number", "a tie has no answer here")) }
+    if voters % 2 == 1 { Ok(voters) } else { Err(n.refused("an odd number", "ties are not defined for this formula")) }
 }
 
 fn groseclose_snyder(given: &Input) -> Result<Value, VectorError> {

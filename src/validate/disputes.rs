@@ -28,7 +28,7 @@ fn reality(given: &Input) -> Result<Value, VectorError> {
         let bond = entry.get("bond")?;
         let answer = Answer { who, answer: answers.number(entry.get("answer")?.text()?), bond: bond.tokens()? };
         if answer.bond < history.last().map_or(1, |last| 2 * last.bond) {
-            return Err(bond.refused("a bond of at least twice the last one", "others never enter the history"));
+            return Err(bond.refused("a bond of at least twice the last one", "the contract rejects smaller bonds"));
         }
         history.push(answer);
     }

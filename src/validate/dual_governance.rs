@@ -34,9 +34,8 @@ fn config(given: &Input) -> Result<Config, VectorError> {
         proposal_min_timelock: seconds("proposal_min_timelock_s")?,
     };
     if read.first_seal >= read.second_seal || read.min_duration >= read.max_duration {
-        return Err(
-            config.refused("a first seal and a shortest duration below the others", "the contract refuses such a configuration")
-        );
+        let expected = "a first seal below the second, and a minimum duration below the maximum";
+        return Err(config.refused(expected, "the contract rejects such a configuration"));
     }
     Ok(read)
 }

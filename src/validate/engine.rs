@@ -32,7 +32,7 @@ fn paired<A: Copy, B: Copy>(given: &Input, a: &[A], b: &[B]) -> Result<Vec<(A, B
     if a.len() == b.len() {
         Ok(a.iter().copied().zip(b.iter().copied()).collect())
     } else {
-        Err(given.refused("lists of the same length", "one entry for each member in each of them"))
+        Err(given.refused("lists of the same length", "each list needs one entry per member"))
     }
 }
 
@@ -70,11 +70,13 @@ fn escalated(given: &Input) -> Result<Value, VectorError> {
     let second_passes = given.optional("p_second_pass", Input::chance)?;
     let is_converted = given.get("mode")?.word(&[("convert", true), ("resubmit", false)])?;
     let found = if is_converted {
-        let passes = second_passes.ok_or_else(|| given.refused("`p_second_pass`", "a vote that follows needs its chance"))?;
+        let passes =
+            second_passes.ok_or_else(|| given.refused("`p_second_pass`", "give the probability that the second vote passes"))?;
         escalation::converts(window, second, blocks, passes)
     } else {
         let resubmitted = escalation::resubmits(window, second, blocks);
-        resubmitted.ok_or_else(|| veto.refused("less than certainty", "what is always blocked never ends"))?
+        resubmitted
+            .ok_or_else(|| veto.refused("a probability below 1", "a proposal that is always blocked is resubmitted for ever"))?
     };
     Ok(json!({
         "p_pass": found.pass,
@@ -105,8 +107,8 @@ fn bounded_attention(given: &Input) -> Result<Value, VectorError> {
 fn sortition_panel(given: &Input) -> Result<Value, VectorError> {
     let count = |key: &str| given.get(key)?.count();
     let found = sortition::panel(count("population")?, count("captured")?, count("panel")?);
-    let found = found
-        .ok_or_else(|| given.refused("no more captured, and no larger a panel, than there are people", "correct the numbers"))?;
+    let found =
+        found.ok_or_else(|| given.refused("a captured count and a panel size within the population", "correct the numbers"))?;
     Ok(json!({ "p_majority_captured": found.majority, "p_any_captured": found.any }))
 }
 
@@ -122,7 +124,7 @@ fn told(queue: Queue) -> Value {
 
 fn stable<T>(given: &Input, found: Option<T>) -> Result<T, VectorError> {
     found.ok_or_else(|| {
-        given.refused("a queue that is served faster than it fills", "at a load of 1 and above there are no means")
+        given.refused("a queue that is served faster than it fills", "the means are undefined at a load of 1 or more")
     })
 }
 
@@ -148,7 +150,7 @@ fn meetings(given: &Input) -> Result<Meetings, VectorError> {
         every: given.get("period")?.amount()?,
         slots: Some(slots.count()?)
             .filter(|slots| *slots > 0)
-            .ok_or_else(|| slots.refused("at least 1", "a meeting that decides nothing never ends a queue"))?,
+            .ok_or_else(|| slots.refused("at least 1", "a meeting with no slots never clears the queue"))?,
         rate: given.get("arrival_rate")?.amount()?,
     })
 }

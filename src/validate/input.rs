@@ -24,7 +24,7 @@ const MOST_WHOLE: u64 = 1 << 60;
 const MOST_TOKENS: u128 = 10_u128.pow(32);
 
 const SHAPES: &str = "`shapes` in the published file lists the keys and types of every kind";
-const LARGER: &str = "larger ones are not counted here: leave out the zeros that all of them have";
+const LARGER: &str = "larger numbers are not supported: divide all values by a common power of ten";
 
 /// Names as numbers, in order of first mention.
 #[derive(Default)]
@@ -55,7 +55,7 @@ impl<'v> Input<'v> {
         match first_unasked(place, inputs, &asked.borrow()) {
             None => Ok(answered),
             Some((place, value)) => {
-                let hint = "inputs that a rule does not use are refused; correct the name or take it out";
+                let hint = "the rule does not use this input; correct the name or remove it";
                 Err(malformed(&place, &told(Some(value)), "no such input", hint))
             }
         }
@@ -138,7 +138,7 @@ impl<'v> Input<'v> {
     /// A whole number from 0 of the smallest units of a token, of which some have eighteen decimals.
     pub fn tokens(&self) -> Result<u128, VectorError> {
         let whole = self.signed().ok().filter(|number| number.den == 1 && !number.negative);
-        let whole = whole.ok_or_else(|| self.wrong("a whole number from 0"))?.num;
+        let whole = whole.ok_or_else(|| self.wrong("a whole number of at least 0"))?.num;
         if whole <= MOST_TOKENS { Ok(whole) } else { Err(self.refused("a whole number up to 10^32", LARGER)) }
     }
 
@@ -154,13 +154,13 @@ impl<'v> Input<'v> {
     /// A whole number from 0 of things that are counted one by one.
     pub fn count(&self) -> Result<u32, VectorError> {
         let few = u32::try_from(self.whole()?).ok().filter(|count| *count <= 1_000_000);
-        few.ok_or_else(|| self.refused("a whole number up to a million", "each of them is counted"))
+        few.ok_or_else(|| self.refused("a whole number up to a million", "the computation visits every item"))
     }
 
     /// The same where each of them meets every other.
     pub fn few(&self) -> Result<usize, VectorError> {
         let few = Some(self.count()? as usize).filter(|count| *count <= 10_000);
-        few.ok_or_else(|| self.refused("a whole number up to 10000", "each of them is counted with every other"))
+        few.ok_or_else(|| self.refused("a whole number up to 10000", "the computation visits every pair"))
     }
 
     /// A number.
@@ -176,8 +176,9 @@ impl<'v> Input<'v> {
 
     /// A number from 0, decimal or fraction, as it is written.
     pub fn exact(&self) -> Result<Ratio, VectorError> {
-        let signed = Some(self.signed()?).filter(|signed| !signed.negative).ok_or_else(|| self.wrong("a number from 0"))?;
-        signed.ratio().ok_or_else(|| self.refused("a number that 64 bits hold", "larger ones are not counted here"))
+        let signed =
+            Some(self.signed()?).filter(|signed| !signed.negative).ok_or_else(|| self.wrong("a number of at least 0"))?;
+        signed.ratio().ok_or_else(|| self.refused("a number that fits in 64 bits", "larger numbers are not supported"))
     }
 
     /// A number, decimal or fraction, as it is written.
@@ -226,7 +227,7 @@ impl<'v> Input<'v> {
 
     /// A number from 0.
     pub fn amount(&self) -> Result<f64, VectorError> {
-        Some(self.real()?).filter(|amount| *amount >= 0.0).ok_or_else(|| self.wrong("a number from 0"))
+        Some(self.real()?).filter(|amount| *amount >= 0.0).ok_or_else(|| self.wrong("a number of at least 0"))
     }
 }
 

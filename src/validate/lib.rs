@@ -205,6 +205,6 @@ fn strayed(vector: &Vector, observed: &Observation) -> Mismatch {
 
 fn unknown_kind(place: &str, kind: &str) -> VectorError {
     let near = kinds::names().max_by(|a, b| strsim::jaro_winkler(a, kind).total_cmp(&strsim::jaro_winkler(b, kind)));
-    let hint = near.map_or_else(String::new, |near| format!("the nearest is `{near}`"));
-    read::malformed(&format!("{place}.kind"), &format!("`{kind}`"), "a kind of rule that is known", &hint)
+    let hint = near.map_or_else(String::new, |near| format!("did you mean `{near}`?"));
+    read::malformed(&format!("{place}.kind"), &format!("`{kind}`"), "a known kind of rule", &hint)
 }

@@ -51,7 +51,7 @@ fn stakes(given: &Input) -> Result<Vec<Stake>, VectorError> {
     for entry in given.get("delegations")?.list()? {
         let to = entry.get("to")?;
         let delegate = delegates.iter().position(|(name, _)| Some(*name) == to.text().ok());
-        let delegate = delegate.ok_or_else(|| to.refused("a delegate that `delegates` names", "correct the name"))?;
+        let delegate = delegate.ok_or_else(|| to.refused("a delegate listed in `delegates`", "correct the name"))?;
         let (amount, vote) = (entry.get("amount")?.tokens()?, votes.get(entry.get("from")?.text()?).copied());
         stakes.push(Stake { amount, vote, delegate: Some(delegate) });
     }
@@ -228,7 +228,7 @@ fn pro_rata_sequence(given: &Input) -> Result<Value, VectorError> {
         let total: BigUint = left.iter().flatten().sum();
         let own = left.get_mut(place as usize).and_then(Option::take).filter(|_| total > BigUint::ZERO);
         let own =
-            own.ok_or_else(|| order.refused("members who hold something, each once, by number from 0", "correct the order"))?;
+            own.ok_or_else(|| order.refused("indices (from 0) of members with holdings, each listed once", "correct the order"))?;
         let part = |shares: BigUint| Fraction::new(&pool.num * shares, &pool.den * &total).expect("somebody holds something");
         payouts.push(part(own.into()).to_string());
         pool = part(&total - own);
@@ -245,7 +245,7 @@ fn uncommitted(given: &Input) -> Result<Value, VectorError> {
     let share = given.optional("share", Input::exact)?.map(|share| (free, share));
     let mode = given.get("mode")?;
     let due = mode.word(&[("own_uncommitted", own), ("pro_rata_uncommitted", share)])?;
-    let due = due.ok_or_else(|| mode.refused("`own_uncommitted` or `share`, as the mode asks", "add what the mode needs"));
+    let due = due.ok_or_else(|| mode.refused("`own_uncommitted` or `share`, depending on the mode", "add what the mode needs"));
     let (whole, share) = due?;
     let paid =
         Fraction::new(BigUint::from(whole) * share.num.min(share.den), share.den.into()).expect("a ratio is not divided by zero");

@@ -44,7 +44,7 @@ fn gitcoin(given: &Input) -> Result<Value, VectorError> {
         let mut gifts = Gifts::new();
         for gift in grant.list()? {
             let [who, amount] = &gift.list()?[..] else {
-                return Err(gift.refused("a giver and an amount", "a list of two"));
+                return Err(gift.refused("a donor and an amount", "write a list of two values"));
             };
             // Some files number givers, some name them.
             let who = who.text().map(str::to_owned).or_else(|_| who.whole().map(|number| number.to_string()))?;

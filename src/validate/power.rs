@@ -17,7 +17,7 @@ pub(super) const KINDS: &[Kind] = &[
     Kind::rule("jury.optimal_weights", optimal_weights),
 ];
 
-const TOO_LARGE: &str = "fewer or more alike players: exact indices of this game would take too long";
+const TOO_LARGE: &str = "fewer players, or more with equal weights: exact indices of this game would take too long";
 
 fn values(estimates: &[Estimate]) -> Vec<f64> {
     estimates.iter().map(|estimate| estimate.value).collect()
@@ -39,7 +39,7 @@ fn texts(fractions: &[Fraction]) -> Vec<String> {
 fn game(given: &Input) -> Result<Game, VectorError> {
     let (weights, quota) = (given.get("weights")?.votes()?, given.get("quota")?);
     Game::weighted(&weights, quota.tokens()?)
-        .map_err(|error| quota.refused("a quota that some coalition meets and nobody does not", &error.to_string()))
+        .map_err(|error| quota.refused("a quota that some coalition meets and the empty coalition does not", &error.to_string()))
 }
 
 fn weighted_game(given: &Input) -> Result<Value, VectorError> {
@@ -81,7 +81,7 @@ fn grouped_game(given: &Input) -> Result<Value, VectorError> {
         let mut quotas = vec![None; sizes.len()];
         for (name, heads) in way.entries()? {
             let group = groups.iter().position(|(group, _)| *group == name);
-            quotas[group.ok_or_else(|| heads.refused("a group that `groups` names", "correct the name"))?] =
+            quotas[group.ok_or_else(|| heads.refused("a group listed in `groups`", "correct the name"))?] =
                 Some(u64::from(heads.count()?)).filter(|heads| *heads > 0);
         }
         tiers.push(Tier { count: quotas.iter().flatten().count(), quotas });
@@ -89,7 +89,7 @@ fn grouped_game(given: &Input) -> Result<Value, VectorError> {
     let members: Vec<(usize, u64)> =
         sizes.iter().enumerate().flat_map(|(group, &size)| std::iter::repeat_n((group, 1), size)).collect();
     let game = Tiered::new(&members, &tiers)
-        .map_err(|error| ways.refused("rows that some coalition meets and nobody does not", &error.to_string()))?;
+        .map_err(|error| ways.refused("rows that some coalition meets and the empty coalition does not", &error.to_string()))?;
     let (banzhaf, shapley) = game.counted().ok_or_else(|| given.refused(TOO_LARGE, "fewer groups"))?;
     let (mut per_member, mut seat) = (Map::new(), 0);
     for ((name, _), members) in groups.iter().zip(sizes) {
@@ -111,8 +111,9 @@ fn double_majority(given: &Input) -> Result<Value, VectorError> {
     let quota = given.get("population_share")?.exact()?.ceil_of(total);
     let needed = given.get("states_needed")?.count()? as usize;
     let alone = given.optional("states_alone", Input::count)?.map(|heads| heads as usize);
-    let game = Game::double_majority(&populations, needed, quota.into(), alone)
-        .map_err(|error| given.refused("a rule that some coalition meets and nobody does not", &error.to_string()))?;
+    let game = Game::double_majority(&populations, needed, quota.into(), alone).map_err(|error| {
+        given.refused("a rule that some coalition meets and the empty coalition does not", &error.to_string())
+    })?;
     let banzhaf = Banzhaf::exact(&game).ok_or_else(|| given.refused(TOO_LARGE, "`folkmoot power` samples such games"))?;
     let shares = values_if_any(&banzhaf.normalised);
     Ok(json!({
@@ -130,7 +131,7 @@ fn penrose(given: &Input) -> Result<Value, VectorError> {
 
 fn inequality(given: &Input) -> Result<Value, VectorError> {
     let values = given.get("values")?;
-    let nothing = || values.refused("at least one value above 0", "of nothing there is no concentration");
+    let nothing = || values.refused("at least one value above 0", "concentration is undefined if all values are 0");
     // Only shares matter, so amounts that are too long for 64 bits are all cut by as many bits.
     let held = values.each(Input::tokens)?;
     let longest = held.iter().map(|amount| 128 - amount.leading_zeros()).max().unwrap_or(0);

@@ -44,7 +44,8 @@ pub(super) fn tally(given: &Input) -> Result<Value, VectorError> {
             }
             Method::Weighted | Method::Quadratic => {
                 let part = |(name, part): (&str, Input)| {
-                    let choice = name.parse().map_err(|_| part.refused("a choice by its number", "choices count from 1"))?;
+                    let choice =
+                        name.parse().map_err(|_| part.refused("a choice by its number", "choices are numbered from 1"))?;
                     Ok((choice, part.real()?))
                 };
                 let parts = choice.entries()?.into_iter().map(part).collect::<Result<Vec<(usize, f64)>, VectorError>>()?;

@@ -249,7 +249,8 @@ fn rfcbot(given: &Input) -> Result<Value, VectorError> {
 /// Debian constitution, 4.2 and A.6.
 fn debian(given: &Input) -> Result<Value, VectorError> {
     let members = given.get("members")?;
-    let developers = u32::try_from(members.whole()?).map_err(|_| members.refused("fewer than 2^32", "there are fewer people"))?;
+    let developers =
+        u32::try_from(members.whole()?).map_err(|_| members.refused("fewer than 2^32", "use a realistic number of members"))?;
     let q = math::sqrt(developers.into()) / 2.0;
     Ok(json!({ "Q": q, "K": q.min(5.0), "quorum": 3.0 * q }))
 }
@@ -282,7 +283,7 @@ fn dynamic_quorum(given: &Input) -> Result<Value, VectorError> {
     let rule =
         turnout::Dynamic { min_bps: whole("min_bps")?, max_bps: whole("max_bps")?, coefficient_e6: whole("coefficient_e6")? };
     let votes = rule.votes(whole("against")?, whole("supply")?);
-    let votes = votes.ok_or_else(|| given.refused("a supply above 0", "a share of nothing is undefined"))?;
+    let votes = votes.ok_or_else(|| given.refused("a supply above 0", "shares are undefined if the supply is 0"))?;
     Ok(json!({ "quorum_votes": votes }))
 }
 

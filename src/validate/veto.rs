@@ -49,7 +49,7 @@ fn aragon_veto<'v>(given: &Input<'v>) -> Result<Value, VectorError> {
     let (power, num, start, end) =
         (given.get("total_power")?.tokens()?, whole("min_veto_ratio_ppm")?, whole("start")?, whole("end")?);
     if power == 0 || !(1..=MILLION).contains(&num) {
-        return Err(given.refused("some power and a ratio from 1 to 1000000", "others are refused at creation"));
+        return Err(given.refused("voting power above 0 and a ratio from 1 to 1000000", "the contract rejects other values"));
     }
     let (share, window) = (Ratio { num, den: MILLION }, ticks(end.saturating_sub(start)));
     let rule = review(window, Objections::Weight(share), Bites::AtEnd);

@@ -208,7 +208,7 @@ fn too_many_unequal_seats_are_sampled_and_it_says_so() {
     assert!(found["dummies"].is_null() && found["winning"].is_null());
     let words = text(&place.power(&args).stdout);
     let expected = "method          sampled, seed 1: 100000 coalitions drawn, 100000 orders drawn; 95 % intervals of";
-    assert!(words.contains(expected) && words.contains("dummies         not known from samples\n"), "{words}");
+    assert!(words.contains(expected) && words.contains("dummies         cannot be identified by sampling\n"), "{words}");
     assert_eq!(place.json(&args), found, "the same seed gives the same numbers");
     assert_ne!(place.json(&[&args[..], &["--seed", "2"]].concat()), found);
 }
@@ -661,7 +661,7 @@ fn a_change_of_the_scenario_changes_its_power() {
 fn a_picture_is_written_once() {
     let place = Place::new();
     let args = ["--weights", FOUNDERS, "--quota", "12", "--out", "power.svg"];
-    assert_eq!(text(&place.power(&args).stderr), "picture: power.svg\n");
+    assert_eq!(text(&place.power(&args).stderr), "plot: power.svg\n");
     let svg = fs::read_to_string(place.path("power.svg")).expect("a picture");
     for part in ["Luxembourg", "carried by 12 or more of 17 votes", "--quota 12", "<title>"] {
         assert!(svg.contains(part), "{part}");

@@ -60,7 +60,7 @@ fn where_nobody_can_attack_nothing_is_found_and_nothing_older_is_left() {
     let found = &object(&place, "--budget 0 --out s")["attacks"];
     assert_eq!([&found["holes"], &found["cheapest"], &found["best_try"]], [&json!([]), &Value::Null, &Value::Null]);
     assert!(!place.path("s/attack-1.toml").exists());
-    assert!(stdout(&stress(&place, "--budget 0")).contains("no proof of safety"));
+    assert!(stdout(&stress(&place, "--budget 0")).contains("does not prove that the rules are safe"));
 }
 
 /// With covers that are worth nothing, since readers put up with some overcharging of good work although they see it.
@@ -134,7 +134,7 @@ fn a_broken_limit_has_an_exit_code_of_its_own_and_a_wrong_one_leaves_nothing() {
     let limit = |rest: &str| format!("[[limit]]\nin_fewer_than = \"1/20\"\n{rest}");
     let cases = [
         (limit("budgt = 1"), 2, "limits.toml:3"),
-        (limit("damage_above = 1"), 2, "less than everything"),
+        (limit("damage_above = 1"), 2, "`damage_above` below 100 %"),
         ("limit = []".to_owned(), 2, "at least one limit"),
         (limit("budget = 2_049"), 0, "Holds"),
         (limit("budget = 2_050"), 4, "BROKEN"),
@@ -176,7 +176,7 @@ fn a_limit_that_is_all_but_broken_is_not_said_to_hold() {
         fs::write(place.path("limits.toml"), limit).expect("it can be written");
         let limits = "--set decisions.operational.route.board.when.cost_above=10000 --moves below_limit";
         let done = stress(&place, &format!("--gate limits.toml --force {limits}"));
-        (code(&done), stdout(&done).contains("so near"))
+        (code(&done), stdout(&done).contains("so close"))
     };
     // The budget is enough for one request, of a tenth of the money.
     assert_eq!(["9.9%", "10%", "11%"].map(verdict), [(4, false), (4, true), (0, false)]);

@@ -34,43 +34,48 @@ Examples:
   folkmoot brief partnership.toml --quick --out week \\
       --with 'A week to object:decisions.operational.route.review.optimistic.window=\"7 days\"'
 
-The page says which rule set to choose, what it costs, and what has to be true for that. Seven things
-decide, in this order: few organisations stand still in the end (10 of 100 more count), little money is
-stolen (1 % of it), few requests are left undecided or accepted without money for them (15 of 100), few good
-ones are stopped (5 of 100), few bad ideas are paid (5 of 100), decisions are fast (a day). Every assumption
-is halved and doubled for all rule sets under the same dice; those that turn the choice are drawn.
+The page recommends a rule set, and states its drawbacks and the assumptions behind the choice.
+Rule sets are compared on these criteria, in order. Smaller differences than these count as ties:
+  organisations that end in a standstill               10 percentage points
+  money stolen                                         1 % of all money
+  proposals left undecided, or accepted but unfunded   15 percentage points
+  good proposals blocked                               5 percentage points
+  bad proposals paid                                   5 percentage points
+  time to a decision                                   1 day
+Each assumption is halved and doubled for all rule sets, using common random numbers. The page shows
+the assumptions that would change the recommendation.
 
-`title = \"Partners can object\"`, `currency = \"€\"` and a table `[names]` in a scenario say how the page calls things.
-The folder gets brief.html, which needs nothing else; where Chrome, Chromium or Edge is installed, brief.pdf and
-brief.png too. FOLKMOOT_BROWSER names the browser to use, or `none`; FOLKMOOT_BROWSER_TIMEOUT gives the seconds that
-one call of it may take [default: 30].";
+`title = \"Partners can object\"`, `currency = \"€\"` and a `[names]` table in a scenario set labels.
+The result folder contains brief.html, which is self-contained, and also brief.pdf and brief.png if
+Chrome, Chromium or Edge is installed. FOLKMOOT_BROWSER names the browser to use, or `none`;
+FOLKMOOT_BROWSER_TIMEOUT is the time limit for each browser call, in seconds [default: 30].";
 
-/// Write one page on which funders decide between rule sets
+/// Write a one-page summary that helps funders choose between rule sets
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Args {
     #[command(flatten)]
     files: Files,
-    /// Change all of them at a dotted path; may be given more than once
+    /// Override a value in every scenario by its dotted path; may be repeated
     #[arg(long = "set", value_name = "PATH=VALUE", value_parser = scenario::edit)]
     sets: Vec<Edit>,
-    /// Trials of each rule set [default: 1000; with --quick 200]
+    /// Number of runs for each rule set [default: 1000; with --quick 200]
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(2..=100_000))]
     trials: Option<u64>,
-    /// Leave the assumptions as they are: the page then says nothing of what would turn the choice
+    /// Do not vary the assumptions; the page then omits what would change the recommendation
     #[arg(long)]
     quick: bool,
-    /// Add what stands behind the page: every number with its interval, every assumption, what a paper has to report, and the trials
-    /// in trials.csv
+    /// Add supporting detail: every figure with its interval, every assumption, the details that a paper must report, and the
+    /// individual runs in trials.csv
     #[arg(long = "for", value_name = "WHOM")]
     readers: Option<Readers>,
-    /// Root of all randomness [default: what the first scenario says]
+    /// Random seed [default: the first scenario's seed]
     #[arg(long, value_name = "S")]
     seed: Option<u64>,
-    /// Threads; they change no result [default: one per core]
+    /// Number of threads; does not affect results [default: one per core]
     #[arg(long, value_name = "T")]
     threads: Option<NonZeroUsize>,
-    /// The folder of the page
+    /// Result folder
     #[arg(long, value_name = "DIR", default_value = "output/brief")]
     out: PathBuf,
 }
@@ -78,7 +83,7 @@ pub struct Args {
 /// Who reads the page, beside those who decide.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, clap::ValueEnum)]
 enum Readers {
-    /// Those who check it.
+    /// Readers who want to check the results.
     Researchers,
 }
 
@@ -139,7 +144,7 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     // Tables for researchers take as many sheets as they need.
     print::print(&browsers, &file, if report.researchers { usize::MAX } else { 1 + usize::from(page.power.is_some()) })?;
     if report.quick {
-        talk::say("without --quick the page says which assumptions would turn the choice");
+        talk::say("omit --quick to see which assumptions would change the recommendation");
     }
     Ok(ExitCode::SUCCESS)
 }
@@ -178,18 +183,18 @@ const LONGEST: usize = 36;
 fn names(variants: &[Variant]) -> Result<Vec<String>, Failure> {
     if variants.len() > MOST_SETS {
         let found = format!("{} rule sets", variants.len());
-        return Err(Failure::wrong("the command line", &found, "two to five", "`folkmoot compare` tells of any number"));
+        return Err(Failure::wrong("the command line", &found, "two to five", "`folkmoot compare` accepts any number"));
     }
     let names: Vec<String> = variants.iter().map(Variant::title).collect();
     for (at, name) in names.iter().enumerate() {
         if name.chars().count() > LONGEST {
-            let expected = format!("a name of at most {LONGEST} letters");
-            let hint = "`title = \"...\"` in the scenario is a shorter one";
+            let expected = format!("a name of at most {LONGEST} characters");
+            let hint = "set a shorter name with `title = \"...\"` in the scenario";
             return Err(Failure::wrong("the page", &format!("`{name}`"), &expected, hint));
         }
         if names[..at].contains(name) {
-            let hint = "`title = \"...\"` in a scenario gives it another";
-            return Err(Failure::wrong("the page", &format!("`{name}` twice"), "names that differ", hint));
+            let hint = "rename one rule set with `title = \"...\"` in its scenario";
+            return Err(Failure::wrong("the page", &format!("`{name}` twice"), "distinct names", hint));
         }
     }
     Ok(names)

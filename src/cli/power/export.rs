@@ -19,7 +19,7 @@ pub fn refuse(path: &Path, force: bool) -> Result<(), Failure> {
         let found = format!("`{}`", path.display());
         return Err(Failure::wrong("--out", &found, "a file that ends in .svg or .png", "`--out power.svg`"));
     }
-    Ok(refuse_old(path, force, "`--force` replaces it, `--out` with another name leaves it")?)
+    Ok(refuse_old(path, force, "use `--force` to overwrite it, or `--out` with another name")?)
 }
 
 /// Draws one body.
@@ -70,9 +70,9 @@ pub fn attach<'r>(
     let files = output.draw();
     if !alike.is_empty() {
         alike.dedup();
-        talk::say(&format!("no picture where all seats weigh and decide alike: {}", alike.join(", ")));
+        talk::say(&format!("no plot for stages whose seats all have equal weight and power: {}", alike.join(", ")));
     }
-    let hint = "`--force` replaces it, `--out DIR` writes elsewhere";
+    let hint = "use `--force` to overwrite it, or `--out DIR` to write elsewhere";
     files.iter().try_for_each(|(name, _)| refuse_old(&folder.join(name), force, hint))?;
     Ok(output)
 }

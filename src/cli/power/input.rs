@@ -15,9 +15,9 @@ use std::path::Path;
 pub type Seat = (String, u64);
 
 const WHOLE: &str = "a whole number of votes";
-const UNIT: &str = "the unit is yours: count in thousandths, and 2.5 votes are 2500";
+const UNIT: &str = "scale all weights to whole numbers: in thousandths, 2.5 votes are 2500";
 
-const DIGITS: &str = "write it in digits alone: `5`";
+const DIGITS: &str = "use digits only, such as `5`";
 const APART: &str = "put commas between the seats: `--weights Acme=5,Beta=4`";
 
 /// `5,4,3` or `Acme=5,Beta=4`, and names apart if given.
@@ -45,8 +45,8 @@ pub fn listed(weights: &str, names: Option<&str>) -> Result<Vec<Seat>, Failure> 
     }
     let names: Vec<&str> = seats.iter().map(|(name, _)| name.as_str()).collect();
     if let Some((_, again)) = repeated(&names).first() {
-        let hint = "give each seat a name of its own; whoever acts as one has one seat with the votes of both";
-        return Err(Failure::wrong("--weights", &format!("`{}` twice", names[*again]), "every name once", hint));
+        let hint = "give each seat a unique name; if two seats vote as a bloc, merge them and add their votes";
+        return Err(Failure::wrong("--weights", &format!("`{}` twice", names[*again]), "unique names", hint));
     }
     Ok(seats)
 }
@@ -77,11 +77,16 @@ fn rename(seats: &mut [Seat], names: &str, named: bool) -> Result<(), Failure> {
     let names: Vec<&str> = names.split(',').map(str::trim).collect();
     if named {
         let found = "names in `--weights` too";
-        return Err(Failure::wrong("--names", found, "names in one place", "leave out `--names`, or the `NAME=`"));
+        return Err(Failure::wrong("--names", found, "names in one place", "remove either `--names` or the `NAME=` prefixes"));
     }
     if names.len() != seats.len() || names.contains(&"") {
         let (found, expected) = (format!("{} names", names.len()), format!("a name for each of {} seats", seats.len()));
-        return Err(Failure::wrong("--names", &found, &expected, "names are in the order of `--weights`, none of them empty"));
+        return Err(Failure::wrong(
+            "--names",
+            &found,
+            &expected,
+            "list the names in the order of `--weights`; none may be empty",
+        ));
     }
     seats.iter_mut().zip(names).for_each(|(seat, name)| seat.0 = name.to_owned());
     Ok(())
@@ -145,7 +150,7 @@ pub fn tabled(file: &Path, columns: &[(String, String)]) -> Result<Roll, Failure
     }
     report(problems)?;
     if seats.is_empty() {
-        return Err(Failure::wrong(&place, "no seats below the first line", "at least one seat", "one seat a line: `Acme,5`"));
+        return Err(Failure::wrong(&place, "no rows below the header", "at least one seat", "write one seat per line: `Acme,5`"));
     }
     let places = seats.iter().map(|(_, votes)| votes.places()).max().unwrap_or(0);
     Ok(in_lots(seats.into_iter().map(|(name, votes)| (name, votes.in_parts(places))).collect(), places, &place))
@@ -171,8 +176,8 @@ fn in_lots(seats: Vec<(String, BigUint)>, places: u32, place: &str) -> Roll {
     let lot = Some(BigUint::from(1_u8)).filter(fits).or_else(exact).unwrap_or_else(|| {
         let zeros = u32::try_from((&most / u64::MAX).to_string().len()).unwrap_or(u32::MAX);
         let message =
-            format!("so many digits cannot be counted exactly together: votes are {}", rounded_down(zeros, places, votes()));
-        let warning = Problem::of_file(place, message).hint("leave it so, or round the votes in the table yourself").warning();
+            format!("the weights have too many digits for exact arithmetic: votes are {}", rounded_down(zeros, places, votes()));
+        let warning = Problem::of_file(place, message).hint("accept this, or round the votes in the table yourself").warning();
         talk::say_rendered(warning.render(talk::colour()).trim_end());
         BigUint::from(10_u8).pow(zeros)
     });
@@ -194,10 +199,10 @@ fn way_out(text: &str) -> &'static str {
         "" => "write `0` for a seat without votes, or leave the seat out",
         _ if has_two_meanings(text) => "leave out the thousands separator; for fractions, count in thousandths",
         _ if text.starts_with(['-', '−']) && text.contains(|c: char| c.is_ascii_digit()) => {
-            "nobody has less than no votes: write `0`, or leave the seat out"
+            "votes cannot be negative: write `0`, or leave the seat out"
         }
         _ if text.contains(['.', ',']) && !text.contains(char::is_alphabetic) => UNIT,
-        _ if text.bytes().all(|byte| byte.is_ascii_digit()) => "a table takes longer numbers: `--file shares.csv`",
+        _ if text.bytes().all(|byte| byte.is_ascii_digit()) => "put larger numbers in a table: `--file shares.csv`",
         _ => DIGITS,
     }
 }
@@ -210,12 +215,12 @@ pub fn sheet((seats, lot): Roll, quota: Option<&str>, seed: u64) -> Result<Sheet
     let (names, weights): (Vec<String>, Vec<u64>) = seats.into_iter().unzip();
     let total = weights.iter().copied().map(u128::from).sum();
     if total == 0 {
-        let hint = "a seat without votes has no power, and without any votes nobody can win";
+        let hint = "give at least one seat a weight above 0; otherwise no coalition can win";
         return Err(Failure::wrong("--weights", "no votes at all", "a seat with at least one vote", hint));
     }
     let Some(quota) = quota else {
         let hint = "add `--quota '> 50%'` for a simple majority";
-        return Err(Failure::wrong("the command line", "no `--quota`", "what a coalition needs to win", hint));
+        return Err(Failure::wrong("the command line", "no `--quota`", "the number of votes needed to win", hint));
     };
     let (least, votes) = quota::least(quota, total, &lot)?;
     let game = Game::weighted(&weights, least).expect("a quota from 1 to the total makes a game");

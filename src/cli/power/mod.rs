@@ -19,7 +19,7 @@ use std::process::ExitCode;
 
 const EXAMPLES: &str = "\
 Examples:
-  folkmoot power --weights 5,4,3 --quota 8       8 votes or more carry
+  folkmoot power --weights 5,4,3 --quota 8       8 or more votes win
   folkmoot power --weights France=4,Italy=4,Luxembourg=1 --quota '> 50%'
   folkmoot power --weights 5,4,3 --quota 8 --out power.svg
   printf 'name,weight\\nAda,5\\nBen,4\\nCy,3\\n' > shares.csv
@@ -28,45 +28,47 @@ Examples:
   folkmoot power partnership.toml                across all stages of a decision, then by stage
   folkmoot power partnership.toml --out power/   whole_way.csv, power.csv by stage, plots
 
-A quota is a number of votes (`8`) or a share of all of them (`60%`, `2/3`). Meeting it is enough;
-behind `>` it must be exceeded, and a tie fails (`'> 50%'`).
+A quota is a number of votes (`8`) or a share of all votes (`60%`, `2/3`). Reaching it is enough.
+With `>` in front (`'> 50%'`) it must be exceeded, so a tie fails.
 
-Indices, by seat:
-  swings         coalitions that win with the seat and lose without it
-  absolute       swings / coalitions of the others: the Banzhaf (Penrose) measure
+Indices for each seat:
+  swings         number of coalitions that win with the seat and lose without it
+  absolute       swings / coalitions of the other seats: the Banzhaf (Penrose) measure
   Banzhaf        share of all swings (normalised)
-  Shapley        Shapley-Shubik: share of all orders of joining in which the seat turns the decision
-  prevent        Coleman: share of winning coalitions that the seat can break
-  initiate       Coleman: share of losing coalitions that the seat can make win
-  Deegan-Packel  share of minimal winning coalitions, split equally in each
+  Shapley        Shapley-Shubik: share of all orderings of the seats in which the seat is pivotal
+  prevent        Coleman: share of winning coalitions that would lose without the seat
+  initiate       Coleman: share of losing coalitions that would win with the seat
+  Deegan-Packel  share of minimal winning coalitions, each split equally among its members
   Holler         share of memberships in minimal winning coalitions (public good index)
-  Johnston       share of coalitions that can be broken, split among those who can
-The last three up to 20 seats. Counted exactly where that takes seconds, else sampled with 95 %
-intervals; the output says which.
+  Johnston       share of coalitions that have a swing seat, each split equally among those seats
+The last three are computed for up to 20 seats. Indices are exact if counting takes only seconds,
+and otherwise sampled, with 95 % intervals; the output states which method was used.
 
-Of a scenario, everybody takes part and takes a side, and weights stand as at the start of run 0.
-First comes the whole way of each kind and size of decision: who can carry it, who can stop it, what
-electing a body is worth, and the indices by party and group. Banzhaf and Shapley of a group are the
-sums over its members; in the other three it acts as one.
+For a scenario, every member is assumed to vote for or against, with the weights at the start of
+replicate 0. The first part of the output covers all stages together, for each kind and size of
+decision: who can carry a proposal, who can stop it, how much power electing a body gives, and the
+indices of each member and group. A group's Banzhaf and Shapley indices are the sums over its
+members; for the other three indices the group votes as a bloc.
 
-Then stages are taken one by one. Where silence passes, the coalitions are those who object: Banzhaf
-and Shapley are the same for carrying and for stopping, prevent and initiate are told of carrying,
-and Deegan-Packel, Holler and Johnston of stopping.
+The second part covers each stage separately. In a stage that passes a proposal unless members
+object, the coalitions are sets of objectors. Banzhaf and Shapley are then the same for carrying and
+stopping; prevent and initiate refer to carrying; Deegan-Packel, Holler and Johnston refer to
+stopping.
 
-With --json: one object {quota, total, ..., seats: [{name, weight, banzhaf, ...}]}, of a scenario
-{scenario, seed, replicate, whole_way: [...], stages: [...]}. An index is {value, low, high}; of one
-body also exact, as a fraction or null where it was sampled or a panel is drawn.";
+With --json: {quota, total, ..., seats: [{name, weight, banzhaf, ...}]}, or for a scenario
+{scenario, seed, replicate, whole_way: [...], stages: [...]}. An index is {value, low, high}. For a
+single body it also has `exact`: a fraction, or null if it was sampled or a panel is drawn.";
 
-/// Say who holds power before anybody acts: Banzhaf, Shapley-Shubik and others
+/// Compute a priori voting power: Banzhaf, Shapley-Shubik and other indices
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Args {
-    /// The scenario file, for the power over every decision and in every stage
+    /// Scenario file; reports voting power for every kind of decision and every stage
     scenario: Option<PathBuf>,
-    /// Change the scenario at a dotted path; may be given more than once
+    /// Override a scenario value by its dotted path; may be repeated
     #[arg(long = "set", value_name = "PATH=VALUE", value_parser = scenario::edit, requires = "scenario")]
     sets: Vec<Edit>,
-    /// Votes of each seat, whole numbers with or without names
+    /// Votes of each seat, as whole numbers with optional names
     #[arg(long, value_name = "[NAME=]N,...", allow_hyphen_values = true, conflicts_with_all = ["scenario", "file"])]
     weights: Option<String>,
     /// A table of members (.csv, .xlsx or .ods) with their `tokens` or `weight`, or an export of holders
@@ -78,19 +80,19 @@ pub struct Args {
     /// Names of the seats, in the order of `--weights`
     #[arg(long, value_name = "NAME,...", requires = "weights")]
     names: Option<String>,
-    /// What a coalition needs to win: votes or a share of them
+    /// Votes needed to win, as a number or a share of all votes
     #[arg(long, value_name = "Q", allow_hyphen_values = true, conflicts_with = "scenario")]
     quota: Option<String>,
-    /// A picture of weight against power, .svg or .png; of a scenario, a folder for tables and pictures
+    /// File for a plot of weight against power (.svg or .png); for a scenario, a folder for tables and plots
     #[arg(long, value_name = "PATH")]
     out: Option<PathBuf>,
-    /// Replace what is there
+    /// Overwrite existing results
     #[arg(long, requires = "out")]
     force: bool,
-    /// Root of the randomness where power is sampled [default: 1, or what the scenario says]
+    /// Random seed for sampled indices [default: 1, or the scenario's seed]
     #[arg(long, value_name = "S")]
     seed: Option<u64>,
-    /// Print one JSON object instead of words
+    /// Print one JSON object instead of text
     #[arg(long)]
     pub json: bool,
 }
@@ -126,7 +128,7 @@ fn of_weights(args: &Args) -> Result<ExitCode, Failure> {
     Output::of(args.json, || words::of_sheet(&sheet, &[], &str::to_owned), || json::of_sheet(&sheet)).print()?;
     if let Some(path) = &args.out {
         export::one_picture(&sheet, path, &command)?;
-        talk::say(&format!("picture: {}", path.display()));
+        talk::say(&format!("plot: {}", path.display()));
     }
     Ok(ExitCode::SUCCESS)
 }

@@ -28,7 +28,7 @@ pub fn least(text: &str, total: u128, lot: &Lot) -> Result<(u128, BigUint), Fail
     };
     let amount = amount.trim();
     let wrong = |expected: &str, hint: &str| Failure::wrong("--quota", &format!("`{text}`"), expected, hint);
-    let examples = "write `8` for votes, `60%` or `2/3` for a share of all, `'> 50%'` for more than that";
+    let examples = "write `8` for votes, `60%` or `2/3` for a share of all votes, or `'> 50%'` for more than half";
     let least = match amount.contains(['%', '/']) {
         true => {
             let share = ratio_of(amount).ok_or_else(|| wrong("whole votes or a share of them", examples))?;
@@ -49,11 +49,11 @@ pub fn least(text: &str, total: u128, lot: &Lot) -> Result<(u128, BigUint), Fail
         }
     };
     match u128::try_from((&least + &lot.parts - 1_u8) / &lot.parts) {
-        Ok(0) => Err(wrong("a quota of at least 1", "with a quota of 0 nobody is needed, and nobody has power")),
+        Ok(0) => Err(wrong("a quota of at least 1", "with a quota of 0 every coalition wins, so no seat has power")),
         Ok(weight) if weight <= total => Ok((weight, least)),
         _ => Err(wrong(
-            &format!("at most the {} votes that there are", decimal(votes, lot.places)),
-            "a share such as `'> 50%'` fits any total",
+            &format!("at most the total of {} votes", decimal(votes, lot.places)),
+            "a share such as `'> 50%'` works with any total",
         )),
     }
 }

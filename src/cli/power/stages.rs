@@ -93,13 +93,13 @@ fn look(scenario: &Scenario, world: &World, stage: &Stage, row: usize, kind: &st
 fn notes(scenario: &Scenario, stage: &Stage) -> Vec<&'static str> {
     let mut notes = Vec::new();
     if scenario.panel(stage, 0).is_some() {
-        notes.push("a panel is drawn from these seats each time, all with the same chance");
+        notes.push("each panel is drawn from these seats with equal probability");
     }
     if matches!(stage.decider, Decider::Body(body) if scenario.bodies[body.idx()].elected.is_some()) {
         notes.push("seats as first elected");
     }
     if stage.mechanism.delegation().is_some() {
-        notes.push("nobody passes a vote on");
+        notes.push("no votes are delegated");
     }
     notes.extend(stage.mechanism.remarks());
     if stage.mechanism.weighting().cap.is_some() {

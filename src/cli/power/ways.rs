@@ -11,9 +11,10 @@ use crate::story::words::{decisions, exact_money, list};
 use crate::text::message_line;
 use crate::units::Money;
 
-const PREMISE: &str = "A coalition carries a proposal if it gets through while all others vote against it and object on grounds that \
-    stand, and stops it if all others cannot carry it. All seats of a party act together. Left out: staying away to break a quorum, who \
-    may ask, who speaks first, and whether the money is there.";
+const PREMISE: &str = "A coalition can carry a proposal if the proposal passes even when all other members vote against it and \
+    their objections are upheld. A coalition can stop a proposal if all other members together cannot carry it. A member with \
+    several seats uses them all in the same way. Not considered: staying away to break a quorum, who may submit proposals, who \
+    speaks first, and whether the money is available.";
 
 /// In place of a sampled Banzhaf share whose margin is larger than itself.
 const VAGUE: &str = "too uncertain";
@@ -30,19 +31,19 @@ pub fn finding(scenario: &Scenario, ways: &[WholeWay]) -> Option<String> {
     let major = groups.iter().map(|it| (it, it.indices.shapley_shubik)).find(|(_, share)| share.low > 0.5 && share.value < 0.995);
     let about = if *method == Method::Exact { "" } else { "about " };
     let major = major.map_or_else(String::new, |(it, share)| {
-        format!("; {about}{:.0} % of the power (Shapley) lies with the {}", 100.0 * share.value, scenario.called(&it.group))
+        format!("; {about}{:.0} % of the power (Shapley) is held by the {}", 100.0 * share.value, scenario.called(&it.group))
     });
     let (what, n) = (decisions(&scenario.called(kind)) + &cases(scenario, way), parties.len());
     let [carry, stop] = [carry, stop].map(|can| can.smallest.len());
     let sentence = format!(
-        "In {what}, {carry} of the {n} who have a say can carry a request against all others and {stop} can stop it{major}."
+        "In {what}, {carry} of the {n} members with a say can carry a proposal against all others and {stop} can stop it{major}."
     );
     Some(wrapped(&message_line(&sentence), "") + "\n")
 }
 
 /// A paragraph and a table for each.
 pub fn words(scenario: &Scenario, ways: &[WholeWay]) -> String {
-    let mut text = format!("\nPOWER OVER THE WHOLE WAY\n{}", wrapped(PREMISE, ""));
+    let mut text = format!("\nPOWER ACROSS ALL STAGES\n{}", wrapped(PREMISE, ""));
     for way in ways {
         text += &format!("\n{}{}", wrapped_after("", &message_line(&heading(scenario, way)), "  "), wrapped(&way.in_words, ""));
         text.extend(way.power.iter().map(|power| rows(scenario, power, &way.notes)));
@@ -58,7 +59,7 @@ fn cases(scenario: &Scenario, way: &WholeWay) -> String {
         way.cost.above.filter(|cost| cost.0 > 0).map(|cost| limit("above", cost)),
         way.cost.at_most.map(|cost| limit("up to", cost)),
     ];
-    limits.into_iter().chain([way.team.as_ref().map(|team| format!(", of {}", scenario.called(team)))]).flatten().collect()
+    limits.into_iter().chain([way.team.as_ref().map(|team| format!(", from {}", scenario.called(team)))]).flatten().collect()
 }
 
 fn heading(scenario: &Scenario, way: &WholeWay) -> String {
@@ -74,10 +75,10 @@ fn franchise(scenario: &Scenario, election: &Franchise) -> String {
     let about = if election.power.as_ref().is_some_and(|power| power.method == Method::Exact) { "" } else { "about " };
     let worth = election.electors_shapley_shubik.map_or_else(String::new, |shares| {
         let [without, with] = shares.map(|share| format!("{:.0} %", 100.0 * share));
-        format!("Those who only elect then hold {about}{with} of the power (Shapley), instead of {without}. ")
+        format!("Members who only vote in elections then hold {about}{with} of the power (Shapley), instead of {without}. ")
     });
     let told =
-        format!("What electing is worth: suppose that electors seat whoever does their will. {worth}{}", election.in_words);
+        format!("Power through elections: assume that those elected vote as their voters wish. {worth}{}", election.in_words);
     let notes = ["both sides find candidates", "a tied election goes against the proposal"];
     format!("\n{}{}", wrapped(&told, ""), election.power.as_ref().map_or_else(String::new, |power| rows(scenario, power, &notes)))
 }
@@ -113,7 +114,7 @@ fn rows(scenario: &Scenario, power: &WayPower, notes: &[&str]) -> String {
     }
     let method = match power.method {
         Method::Exact => "exact".to_owned(),
-        Method::Sampled { draws } => format!("{draws} coalitions and orders drawn, ± holds the 95 % interval"),
+        Method::Sampled { draws } => format!("{draws} coalitions and orders drawn, ± covers the 95 % interval"),
     };
     let notes: String = notes.iter().map(|note| format!("; {note}")).collect();
     format!("\n{}{}", aligned(rows), wrapped(&format!("power to act {}; {method}{notes}", figure(Some(power.act))), ""))

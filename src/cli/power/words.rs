@@ -33,15 +33,15 @@ pub fn of_sheet(sheet: &Sheet, notes: &[&str], label: Label) -> String {
 /// All stages of a scenario, after what is said of the whole way.
 pub fn of_scenario(scenario: &Scenario, whole: &str, stages: &[AtRest]) -> String {
     let mut text = format!("{}\n{}\n", scenario.name, scenario.question);
-    text += &format!("Weights and people are those of run 0 before its first day, seed {}.\n", scenario.seed);
+    text += &format!("Members and weights are taken from the start of replicate 0, seed {}.\n", scenario.seed);
     text += whole;
-    text += "\nSTAGE BY STAGE\nEvery stage alone; everybody takes part and takes a side.\n";
+    text += "\nSTAGE BY STAGE\nEach stage on its own, assuming that every member votes for or against.\n";
     for stage in stages {
         let body = stage.body.as_ref().map_or_else(String::new, |body| format!(" by {}", scenario.called(body)));
         text += &format!("\n{} / {}: {}{body}\n", scenario.called(&stage.kind), scenario.called(&stage.stage), stage.mechanism);
         text += &match &stage.found {
             Ok(sheet) => of_sheet(sheet, &stage.notes, &|name| label(scenario, name)),
-            Err(why) => format!("no power to measure: {why}\n"),
+            Err(why) => format!("no power indices: {why}\n"),
         };
     }
     text
@@ -58,7 +58,7 @@ fn seats(sheet: &Sheet, label: Label) -> String {
     let rows = lots.iter().map(|lot| row(sheet, lot, label));
     let table = aligned(std::iter::once(header(HEADER)).chain(rows));
     match all > ROWS {
-        true => format!("{table}and {} rows more, by weight; `--json` has all\n", all - HEAVIEST),
+        true => format!("{table}and {} more rows, in order of weight; `--json` lists all\n", all - HEAVIEST),
         false => table,
     }
 }
@@ -124,15 +124,15 @@ fn whole(sheet: &Sheet, label: Label) -> String {
     let few = |few: Option<usize>| few.map_or_else(|| "-".to_owned(), |few| few.to_string());
     let mut rows = vec![
         ["power to act".to_owned(), index(power.banzhaf.act.value), "share of coalitions that carry (Coleman)".to_owned()],
-        ["nakamoto_pass".to_owned(), few(power.nakamoto_pass), "fewest seats that carry together".to_owned()],
-        ["nakamoto_block".to_owned(), few(power.nakamoto_block), "fewest seats that stop everything together".to_owned()],
+        ["nakamoto_pass".to_owned(), few(power.nakamoto_pass), "fewest seats that can carry a proposal".to_owned()],
+        ["nakamoto_block".to_owned(), few(power.nakamoto_block), "fewest seats that can stop every proposal".to_owned()],
     ];
     if let Some(held) = &sheet.concentration {
         let of_weight = [("Gini", held.gini), ("HHI", held.hhi), ("Theil", held.theil_t)];
         rows.extend(of_weight.map(|(name, value)| [name.to_owned(), index(value), "of weight".to_owned()]));
     }
     let named = |seats: &[usize]| listed(seats.iter().map(|&seat| label(&sheet.names[seat])).collect());
-    let dummies = power.dummies.as_ref().map_or_else(|| "not known from samples".to_owned(), |dummies| named(dummies));
+    let dummies = power.dummies.as_ref().map_or_else(|| "cannot be identified by sampling".to_owned(), |dummies| named(dummies));
     let lines = [("dummies", dummies), ("blockers", named(&power.blockers)), ("method", method(sheet))];
     let lines = lines.map(|(name, what)| format!("{name:14}  {what}\n"));
     aligned(rows.into_iter().map(|[name, value, what]| [format!("{name:14}"), value, what])) + &lines.concat()

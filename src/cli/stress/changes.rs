@@ -16,7 +16,7 @@ pub fn lettered(remedies: &Remedies) -> impl Iterator<Item = (String, &Remedy)> 
 }
 
 pub fn name(remedy: &Remedy) -> String {
-    if remedy.change.edits.is_empty() { "The rules as they are".to_owned() } else { capital(&remedy.change.words) }
+    if remedy.change.edits.is_empty() { "Current rules".to_owned() } else { capital(&remedy.change.words) }
 }
 
 impl Case<'_> {
@@ -38,30 +38,31 @@ impl Case<'_> {
             vec![letter, old, modest, rich, half, most, share(remedy.burden.good_blocked_share)]
         };
         let [means, most] = [Some(remedies.means), self.terms.budget.map(Money::major)]
-            .map(|sum| sum.map_or("any sum".to_owned(), |sum| self.about(sum)));
-        text += &format!("What an adversary {}, and how honest work fares where nobody attacks:\n", verb(self.terms.goal));
+            .map(|sum| sum.map_or("any budget".to_owned(), |sum| self.about(sum)));
+        text +=
+            &format!("What an adversary {}, and the effect on honest proposals when nobody attacks:\n", verb(self.terms.goal));
         let heads = [
-            ",hole 1,a new plan,a new plan,usual,slowest,good work".to_owned(),
-            format!(",as it is,with {means},with {most},wait,tenth,stopped"),
+            ",attack 1,adapted plan,adapted plan,median,90th pct.,good work".to_owned(),
+            format!(",unchanged,with {means},with {most},wait,wait,blocked"),
         ];
         text += &aligned(heads.iter().map(|head| header(head)).chain(lettered(remedies).map(row)));
         text += "\n";
         for (letter, remedy) in lettered(remedies).skip(1) {
-            let doubt = if remedy.helps() { "" } else { " No clear help against a new plan." };
+            let doubt = if remedy.helps() { "" } else { " No significant benefit against an adapted plan." };
             let harm = remedy.burden.harm_passed_share.zip(remedies.baseline.burden.harm_passed_share);
             let harm = harm.filter(|(then, now)| then.low > now.high + 0.05).map_or_else(String::new, |(then, now)| {
-                format!(" More harmful work of honest people passes: {}, not {}.", percent(then.mean), percent(now.mean))
+                format!(" More harmful but honest proposals pass: {}, up from {}.", percent(then.mean), percent(now.mean))
             });
             text += &paragraph(&format!("{}.{doubt}{harm}", name(remedy)), &format!("{letter}  "));
         }
-        let mut basis = format!("{} changes of one rule were tried", remedies.n_tried);
+        let mut basis = format!("{} single rule changes were tested", remedies.n_tried);
         if remedies.n_too_costly > 0 {
-            basis += &format!("; {} of them would hold up too much honest work", remedies.n_too_costly);
+            basis += &format!("; {} of them would block or delay too much honest work", remedies.n_too_costly);
         }
         basis += if remedies.changes.is_empty() {
-            ". No other hinders hole 1."
+            ". No acceptable change weakens attack 1."
         } else {
-            ". These hinder hole 1 or make it dearer, and leave the adversary least after its price."
+            ". Those listed weaken attack 1 or raise its cost, and leave the adversary the smallest net gain."
         };
         text + &paragraph(&basis, "") + &patches(holes, remedies)
     }
@@ -69,26 +70,26 @@ impl Case<'_> {
     /// The change that helps most, what it costs, and what the adversary does then.
     fn advice(&self, holes: &Holes, remedies: &Remedies) -> String {
         let Some((letter, best)) = lettered(remedies).find(|(_, remedy)| remedy.helps()) else {
-            let hint = "If nobody could win so many of you, or not so cheaply, say so with `--budget` or `[prices]`.";
-            return paragraph(&format!("No change that was tried clearly helps against an adversary who plans anew. {hint}"), "");
+            let hint = "If recruiting this many members at this cost is unrealistic, set `--budget` or `[prices]`.";
+            return paragraph(&format!("No tested change helps significantly against an adversary who adapts. {hint}"), "");
         };
         let opening = if remedies.changes.iter().any(Remedy::helps) {
             "One change helps most"
         } else {
-            "No single change clearly helps, but two do"
+            "No single change helps significantly, but a pair of changes does"
         };
         let damage = |remedy: &Remedy| remedy.new_plans[0].as_ref().map_or(0.0, |new| new.damage.mean);
-        let warning = if damage(best) > 0.75 * damage(&remedies.baseline) { ", but it does not protect you" } else { "" };
+        let warning = if damage(best) > 0.75 * damage(&remedies.baseline) { ", but most of the damage remains" } else { "" };
         let mut text = format!("{opening} ({letter}){warning}. {}. ", name(best));
         let (verb, means) = (verb(self.terms.goal), self.about(remedies.means));
         let [modest, rich] = best.new_plans.each_ref().map(|new| new.as_ref().filter(|new| new.is_hole(self.terms.goal)));
         let before = percent(remedies.baseline.new_plans[0].as_ref().unwrap_or(&holes.holes[0]).damage.mean);
-        let enough = if holes.holes[0].largest_outlay.major() > remedies.means { "mostly enough" } else { "enough" };
+        let enough = if holes.holes[0].largest_outlay.major() > remedies.means { "usually enough" } else { "enough" };
         text += &match modest {
-            None => format!("Then no attack within {means} was found that is worth making"),
+            None => format!("With this change, no worthwhile attack was found within a budget of {means}"),
             Some(new) => {
                 format!(
-                    "An adversary who has {means}, {enough} for hole 1, and plans anew then {verb} {} instead of {before}, through {}",
+                    "With {means} ({enough} for attack 1), an adversary who adapts then {verb} {} instead of {before}, using {}",
                     percent(new.damage.mean),
                     new.who
                 )
@@ -97,24 +98,26 @@ impl Case<'_> {
         let richer = rich.filter(|rich| rich.outlay > remedies.means);
         text += &richer.map_or_else(
             || ".".to_owned(),
-            |new| format!("; one who lays out {} still {verb} {}.", self.about(new.outlay), percent(new.damage.mean)),
+            |new| format!("; an adversary who spends {} still {verb} {}.", self.about(new.outlay), percent(new.damage.mean)),
         );
         text += &left_open(holes, best);
         let [now, then] = [&remedies.baseline, best].map(|remedy| {
             let stopped = remedy.burden.good_blocked_share.map_or_else(|| "none".to_owned(), |share| percent(share.mean));
             [days(remedy.burden.delay_median_censored_days), days(remedy.burden.delay_p90_censored_days), stopped]
         });
-        let costs = ["the usual wait is", "the slowest tenth waits", "good work stopped is"].iter().zip(then.iter().zip(&now));
-        let costs: Vec<String> =
-            costs.filter(|(_, (then, now))| then != now).map(|(what, (then, now))| format!("{what} {then}, not {now}")).collect();
-        let costs = if costs.is_empty() { "it costs neither time nor good work".to_owned() } else { costs.join("; ") };
-        text += &format!(" Where nobody attacks, {costs}.");
+        let measures = ["the median wait is", "the 90th percentile wait is", "the share of good work blocked is"];
+        let costs = measures.iter().zip(then.iter().zip(&now));
+        let changed = costs.filter(|(_, (then, now))| then != now);
+        let costs: Vec<String> = changed.map(|(what, (then, now))| format!("{what} {then} instead of {now}")).collect();
+        let costs =
+            if costs.is_empty() { "the change adds no delay and blocks no more good work".to_owned() } else { costs.join("; ") };
+        text += &format!(" When nobody attacks, {costs}.");
         if let Some(new) = richer.or(modest) {
-            let which = if richer.is_some() { "dearer" } else { "new" };
-            text += &format!(" The {which} attack comes from {}: {}", new.who, how(new));
+            let which = if richer.is_some() { "more expensive" } else { "adapted" };
+            text += &format!(" The {which} attack is carried out by {}: {}", new.who, how(new));
         }
         if let Some((last, _)) = lettered(remedies).last().filter(|(last, _)| remedies.pair.is_some() && *last != letter) {
-            text += &format!(" Two changes together ({last}) help clearly more.");
+            text += &format!(" Two changes together ({last}) help significantly more.");
         }
         format!("{}  Try it: {}\n", paragraph(&text, ""), Line(String::new()).sets(&best.change.edits).0)
     }
@@ -124,23 +127,23 @@ impl Case<'_> {
 fn left_open(holes: &Holes, remedy: &Remedy) -> String {
     let open = |((hole, left), n): ((&Attack, &Option<Mean>), usize)| {
         let left = left.filter(|left| 2.0 * left.mean > hole.damage.mean)?;
-        Some(format!("hole {n} ({} instead of {})", percent(left.mean), percent(hole.damage.mean)))
+        Some(format!("attack {n} ({} instead of {})", percent(left.mean), percent(hole.damage.mean)))
     };
     let open: Vec<String> = holes.holes.iter().zip(&remedy.old_plans).zip(1..).filter_map(open).collect();
-    if open.is_empty() { String::new() } else { format!(" It does not close {}.", joined(&open, "or")) }
+    if open.is_empty() { String::new() } else { format!(" The change does not prevent {}.", joined(&open, "or")) }
 }
 
 /// What closes each hole for as long as the adversary does not plan anew.
 fn patches(holes: &Holes, remedies: &Remedies) -> String {
-    let mut text = "\nAgainst each plan as it is, until the adversary finds another:\n".to_owned();
+    let mut text = "\nBest mitigation for each attack, if the adversary does not adapt:\n".to_owned();
     for ((hole, patch), n) in holes.holes.iter().zip(&remedies.patches).zip(1..) {
         let words = match patch {
             Some((change, left)) => {
-                format!("From {} to {}. {}.", percent(hole.damage.mean), percent(left.mean), capital(&change.words))
+                format!("Damage falls from {} to {}. {}.", percent(hole.damage.mean), percent(left.mean), capital(&change.words))
             }
-            None => "No bearable change of one rule was found that halves it.".to_owned(),
+            None => "No acceptable single rule change was found that halves the damage.".to_owned(),
         };
-        text += &paragraph(&words, &format!("hole {n}  "));
+        text += &paragraph(&words, &format!("attack {n}  "));
     }
     text
 }

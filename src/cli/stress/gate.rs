@@ -19,12 +19,12 @@ impl<'a> Case<'a> {
         let named = rulings.iter().zip(1..).map(|(ruling, n)| (format!("limit-{n}"), ruling));
         let words = || {
             let each: String = named.clone().map(|(stem, ruling)| self.ruling(ruling, &stem)).collect();
-            let mut caveat = format!("A limit holds against what the search found. Not tried: {NOT_SIMULATED}.");
+            let mut caveat = format!("Limits are checked only against the attacks found. Not tried: {NOT_SIMULATED}.");
             if !self.terms.moves.is_empty() {
-                caveat += &format!(" Nor any move but {}.", self.terms.moves.join(", "));
+                caveat += &format!(" Only these moves were allowed: {}.", self.terms.moves.join(", "));
             }
             if self.terms.runs < Terms::usual(self.scenario).runs {
-                caveat += " With fewer `--runs` than usual a limit may seem to hold that does not.";
+                caveat += " With fewer `--runs` than the default, a broken limit may appear to hold.";
             }
             let caveat = paragraph(&caveat, "");
             format!("{}: {n_held} of {} limits hold\n{each}\n{caveat}{}", self.scenario.name, rulings.len(), self.again(lab))
@@ -38,19 +38,22 @@ impl<'a> Case<'a> {
         let Ruling { limit, threshold, frequency, replicates, .. } = *ruling;
         let state = match ruling.state {
             LimitState::Holds => "Holds",
-            LimitState::Narrow => "NOT SHOWN TO HOLD (a plan comes so near that a slightly better one would break it)",
-            LimitState::Unclear => "NOT SHOWN TO HOLD (more `--replicates` may tell)",
+            LimitState::Narrow => {
+                "NOT SHOWN TO HOLD (one plan is so close to the limit that a slightly better one would break it)"
+            }
+            LimitState::Unclear => "NOT SHOWN TO HOLD (more `--replicates` may settle it)",
             LimitState::Broken => "BROKEN",
         };
-        let who = limit.budget.map_or_else(|| "an adversary".to_owned(), |most| format!("whoever spends {}", self.exactly(most)));
+        let budget = limit.budget.map_or_else(String::new, |most| format!(" with {}", self.exactly(most)));
+        let who = format!("an adversary{budget}");
         let (deed, most) = (success(limit.goal, threshold), number(100.0 * limit.in_fewer_than.value()));
         let text = format!("\n{}", paragraph(&format!("{state}: {who} may {deed} in fewer than {most} % of runs."), ""));
-        let Some(attack) = &ruling.attack else { return text + "  No plan can be made.\n" };
+        let Some(attack) = &ruling.attack else { return text + "  No attack plan is possible.\n" };
         let often = with_interval(frequency, &format!(" of {} runs", thousands(replicates)));
         let (does, damage) = (verb(limit.goal), percent(attack.damage.mean));
-        let plan = format!(" It {does} {damage} on average, and is that of {}: {}", attack.who, how(attack));
+        let plan = format!(" It {does} {damage} on average and is carried out by {}: {}", attack.who, how(attack));
         let plan = if attack.damage.mean > 0.0 { plan } else { String::new() };
         let replay = if ruling.state == LimitState::Holds { String::new() } else { self.replay(attack, stem) };
-        text + &paragraph(&format!("The best plan that was found does so in {often}.{plan}"), "  ") + &replay
+        text + &paragraph(&format!("The best plan found does so in {often}.{plan}"), "  ") + &replay
     }
 }

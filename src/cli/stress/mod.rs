@@ -26,7 +26,7 @@ use std::process::ExitCode;
 const EXAMPLES: &str = "\
 Examples:
   folkmoot new partnership
-  folkmoot stress partnership.toml --runs 1500   attacks, and the changes that help
+  folkmoot stress partnership.toml --runs 1500   find attacks and mitigations
   folkmoot stress partnership.toml --runs 1500 --no-changes --goal standstill --out standstill
   folkmoot stress partnership.toml --runs 1500 --no-changes --out capped \\
       --budget 50000 --set 'prices.insider={ sum = 20_000 }'
@@ -36,76 +36,77 @@ Examples:
 `--runs 1500` gives a first look and can miss attacks. The default search is more thorough and takes
 several minutes.
 
-Goals, and when an attack has succeeded:
-  money       more than `captured.drained_above` of all money is taken, or else a tenth
-  harm        one dishonest request is paid
-  control     most decisions on what others ask for would go otherwise without the insiders
-  standstill  most of the good work that is usually done is not
+Goals, and what counts as a successful attack:
+  money       more than `captured.drained_above` of all money is stolen (10 % if that is not set)
+  harm        one dishonest proposal is paid
+  control     the insiders are decisive in most decisions on other members' proposals
+  standstill  most of the good work that is normally done is prevented
 
-The scenario needs no adversary; `[prices]` says what insiders, requests, bribes and tokens cost.
-What is printed comes from runs that the search has not seen. Every plan is left as a scenario that
-`run` and `trace` take, beside attacks.csv, changes.csv and two pictures.
+The scenario needs no adversary; `[prices]` sets the cost of insiders, proposals, bribes and tokens.
+Reported figures come from held-out runs, which the search did not use. The result folder contains
+attacks.csv, changes.csv, two plots, and each attack plan as a scenario for `run` and `trace`.
 
-A file of limits says, as often as needed:
-  [[limit]]                 # whoever spends 50 000 takes more than 5 % in fewer than 1 run in 20
+The file for --gate contains one or more limits:
+  [[limit]]                 # an adversary with 50 000 steals over 5 % in fewer than 1 run in 20
   budget        = 50_000
   damage_above  = \"5%\"
-  in_fewer_than = \"1/20\"    # and perhaps goal = \"harm\"
+  in_fewer_than = \"1/20\"    # optional: goal = \"harm\"
 
-With --json: {scenario, seed, model_version, terms, runs} and {attacks, bounds, remedies}, or {limits};
-or {error: {place, found, expected, hint}}.
+With --json: {scenario, seed, model_version, terms, runs} and {attacks, bounds, remedies},
+or {limits}; on failure {error: {place, found, expected, hint}}.
 
-Exit codes: 0 all went well, holes or not; 1 it failed; 2 the request was wrong;
-4 a limit is broken, or not shown to hold; 130 interrupted (`--resume` goes on).";
+Exit codes: 0 success, whether or not attacks were found; 1 failure; 2 invalid input;
+4 a limit is broken, or not shown to hold; 130 interrupted (continue with `--resume`).";
 
-/// Search for the attacks that break a rule set, their price, and the changes that help most
+/// Search for attacks on a rule set, their cost, and the rule changes that help most
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Args {
     /// The scenario file
     scenario: PathBuf,
-    /// What the adversary wants
+    /// The adversary's goal
     #[arg(long, default_value = "money", value_parser = goals())]
     goal: Goal,
-    /// The most that it may lay out [default: no limit]
+    /// The most that the adversary may spend [default: no limit]
     #[arg(long, value_name = "SUM", value_parser = sum)]
     budget: Option<Money>,
-    /// The moves that it may make [default: all]
+    /// The moves that the adversary may use [default: all]
     #[arg(long, value_name = "MOVE,...", value_delimiter = ',', value_parser = PossibleValuesParser::new(MOVES))]
     moves: Vec<String>,
-    /// Runs of the search for holes, about; changes take four times as many, and some 20 000 more [default: near 40 000, fewer where there are many people]
+    /// Approximate number of runs in the attack search; testing rule changes takes four times as many, plus about 20 000
+    /// [default: about 40 000, fewer for large organisations]
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(100..=10_000_000))]
     runs: Option<u64>,
-    /// Runs behind each number that is printed
+    /// Number of runs for each reported figure
     #[arg(long, value_name = "N", default_value_t = 200, value_parser = clap::value_parser!(u64).range(10..=100_000))]
     replicates: u64,
-    /// Try no changes of the rules
+    /// Search for attacks only; do not test rule changes
     #[arg(long)]
     no_changes: bool,
-    /// Check the limits in this file instead
+    /// Check the limits in this file instead of reporting attacks and rule changes
     #[arg(long, value_name = "FILE", conflicts_with_all = ["goal", "budget", "no_changes"])]
     gate: Option<PathBuf>,
-    /// Change the scenario at a dotted path; may be given more than once
+    /// Override a scenario value by its dotted path; may be repeated
     #[arg(long = "set", value_name = "PATH=VALUE", value_parser = scenario::edit)]
     sets: Vec<Edit>,
-    /// Root of all randomness [default: what the scenario says]
+    /// Random seed [default: the scenario's seed]
     #[arg(long, value_name = "S")]
     seed: Option<u64>,
-    /// Threads; they change no result [default: one per core]
+    /// Number of threads; does not affect results [default: one per core]
     #[arg(long, value_name = "T")]
     threads: Option<std::num::NonZeroUsize>,
     /// Result folder [default: output/NAME-stress, with --gate output/NAME-gate]
     #[arg(long, value_name = "DIR")]
     out: Option<PathBuf>,
-    /// Go on after an interruption
+    /// Continue an interrupted search
     #[arg(long, conflicts_with = "force")]
     resume: bool,
-    /// Replace what is there
+    /// Overwrite existing results
     #[arg(long)]
     force: bool,
     #[command(flatten)]
     plots: super::plots::PlotsArgs,
-    /// Print one JSON object instead of words
+    /// Print one JSON object instead of text
     #[arg(long)]
     json: bool,
 }
@@ -194,7 +195,7 @@ impl<'a> Case<'a> {
 
     fn again(&self, lab: &Lab) -> String {
         let line = line(self.args, &self.args.scenario, self.scenario, self.terms);
-        format!("\n{} runs in all. Again: {}\n", words::thousands(lab.n_runs()), line.0)
+        format!("\n{} runs in total. Again: {}\n", words::thousands(lab.n_runs()), line.0)
     }
 }
 
@@ -214,10 +215,10 @@ fn goals() -> impl TypedValueParser<Value = Goal> {
 
 fn sum(text: &str) -> Result<Money, String> {
     if let Some(hint) = plainly(text).filter(|_| has_two_meanings(text)) {
-        return Err(format!("expected a sum with one meaning: {hint}"));
+        return Err(format!("expected an unambiguous amount: {hint}"));
     }
     let major = text.replace(['_', ' '], "").parse::<f64>().ok().filter(|sum| (0.0..=MOST_MONEY).contains(sum));
     major
         .map(|sum| Money((sum * Money::MAJOR as f64).round() as u64))
-        .ok_or_else(|| "expected a sum from 0, such as `50000`".to_owned())
+        .ok_or_else(|| "expected an amount of at least 0, such as `50000`".to_owned())
 }

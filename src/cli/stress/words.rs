@@ -14,14 +14,14 @@ impl Case<'_> {
     /// The worst hole as a story, all holes as a table, and the cheapest success.
     pub(super) fn holes(&self, found: &Holes, n_runs: u64) -> String {
         let days = self.scenario.clock.days(self.scenario.horizon);
-        let budget = self.terms.budget.map_or_else(String::new, |most| format!(", against somebody with {}", self.exactly(most)));
+        let budget = self.terms.budget.map_or_else(String::new, |most| format!(", adversary's budget {}", self.exactly(most)));
         let mut text = format!("{} over {days} days, {} at stake{budget}\n\n", self.scenario.name, self.about(found.funds));
-        let none = if self.terms.goal == Goal::Money { "surely pays" } else { "gets there in more than one run of twenty" };
+        let none = if self.terms.goal == Goal::Money { "makes a significant profit" } else { "succeeds in over 5 % of runs" };
         text += &match (found.holes.first(), &found.best_try) {
             (Some(worst), _) => self.story("", worst, "attack-1") + "\n" + &self.table(found),
-            (None, Some(best)) => self.story(&format!("No attack was found that {none}. The best try: "), best, "best-try"),
+            (None, Some(best)) => self.story(&format!("No attack was found that {none}. Best attempt: "), best, "best-try"),
             (None, None) => {
-                "No attack was found that does any damage. That is no proof of safety: see the prices below.\n".to_owned()
+                "No damaging attack was found. This does not prove that the rules are safe: see the costs below.\n".to_owned()
             }
         };
         text += "\n";
@@ -29,17 +29,17 @@ impl Case<'_> {
             let (price, often) = (self.price(cheapest), with_interval(cheapest.success, " of runs"));
             let success = success(self.terms.goal, found.threshold);
             let (who, how) = (capital(&cheapest.who), how(cheapest));
-            text +=
-                &paragraph(&format!("The cheapest way to {success}: {price} a try, which succeeds in {often}. {who}: {how}"), "");
+            let cost = format!("The cheapest way to {success} costs {price} per attempt and succeeds in {often}.");
+            text += &paragraph(&format!("{cost} {who}: {how}"), "");
             text += &self.replay(cheapest, "cheapest");
         }
         if let Some(own) = &found.own {
-            text += &paragraph(&format!("With the plan in the file {} can {}.", own.who, self.deed(own)), "");
+            text += &paragraph(&format!("With the scenario's own plan, {} can {}.", own.who, self.deed(own)), "");
         }
         let (runs, each) = (thousands(n_runs), self.terms.replicates);
-        let mut basis = format!("{runs} runs. Each number comes from {each} fresh ones; in brackets, 95 % intervals.");
+        let mut basis = format!("{runs} runs. Each figure is based on {each} held-out runs; 95 % intervals in brackets.");
         if !found.holes.is_empty() {
-            basis += &format!(" To succeed is to {}.", success(self.terms.goal, found.threshold));
+            basis += &format!(" An attack succeeds if the insiders {}.", success(self.terms.goal, found.threshold));
         }
         text + &paragraph(&basis, "")
     }
@@ -49,9 +49,9 @@ impl Case<'_> {
         let mut text = format!("{opening}{} can {}", attack.who, self.deed(attack));
         let doubters = attack.first_to_doubt.as_ref().map_or_else(String::new, |who| format!(" (mostly from the {who})"));
         let firsts = [
-            (attack.first_doubt_day, "doubts are heard", doubters.as_str()),
-            (attack.first_theft_day, "the first money is gone", ""),
-            (attack.first_discovery_day, "a theft has come out", ""),
+            (attack.first_doubt_day, "concerns are raised", doubters.as_str()),
+            (attack.first_theft_day, "the first money is stolen", ""),
+            (attack.first_discovery_day, "a theft is discovered", ""),
         ];
         let mut firsts: Vec<_> = firsts.into_iter().filter_map(|(day, what, who)| Some((day? as u64, what, who))).collect();
         firsts.sort_by_key(|(day, ..)| *day);
@@ -61,19 +61,18 @@ impl Case<'_> {
         }
         let [paid, made] = attack.requests;
         if made > 0.0 && attack.first_doubt_day.is_none() {
-            text += "; mostly nobody speaks against it";
+            text += "; in most runs nobody raises concerns";
         }
         text += &format!(". {}", capital(&how(attack)));
         if made > 0.0 {
-            text += &format!(" Requests in a run: {} made, {} paid.", digits(made), digits(paid));
+            text += &format!(" Dishonest proposals per run: {} submitted, {} paid.", digits(made), digits(paid));
         }
         let [struck, raised] = attack.objections;
         if raised >= 1.0 && 3.0 * struck > raised {
-            text +=
-                &format!(" Objecting helps little: those who judge the objections strike {} of them.", percent(struck / raised));
+            text += &format!(" Objections have little effect: {} of them are dismissed.", percent(struck / raised));
         }
         if attack.bribes.is_some_and(|taken| taken < 0.1) {
-            text += " Hardly anybody takes the bribe; the offer only makes the theft known.";
+            text += " Almost nobody accepts the bribe; offering it only exposes the theft.";
         }
         paragraph(&capital(&text), "") + &self.replay(attack, stem)
     }
@@ -89,16 +88,16 @@ impl Case<'_> {
             .map(|day| day.floor() + 30.0)
             .filter(|day| *day < self.scenario.clock.days(self.scenario.horizon));
         let trace = trace.option("--to", end);
-        format!("  Read it:  {}\n  Replay:   {}\n", trace.0, run.0)
+        format!("  Trace:    {}\n  Replay:   {}\n", trace.0, run.0)
     }
 
     fn table(&self, found: &Holes) -> String {
-        let day = |day: Option<f64>| day.map_or_else(|| "mostly never".to_owned(), |day| format!("day {}", number(day.floor())));
+        let day = |day: Option<f64>| day.map_or_else(|| "usually never".to_owned(), |day| format!("day {}", number(day.floor())));
         let row = |(attack, n): (&Attack, usize)| {
             let (damage, price) = (with_interval(attack.damage, ""), self.about(attack.price.mean));
             vec![n.to_string(), damage, price, percent(attack.success.mean), day(attack.first_discovery_day), attack.who.clone()]
         };
-        let head = header(&format!("hole,{},price,succeeds,found out,who", verb(self.terms.goal)));
+        let head = header(&format!("attack,{},cost,success rate,discovered,insiders", verb(self.terms.goal)));
         // Harm is its own success, and whoever steals nothing hides nothing.
         let idle = match self.terms.goal {
             Goal::Money => 0..0,
@@ -116,8 +115,8 @@ impl Case<'_> {
     pub(super) fn caveats(&self, found: &Holes, bounds: &[StageBound]) -> String {
         let row = |bound: &StageBound| {
             let cell = |coalition: Option<Coalition>| match coalition {
-                None => "seats do not tell".to_owned(),
-                Some(Coalition { seats: 0, .. }) => "silence is enough".to_owned(),
+                None => "not decided by seats".to_owned(),
+                Some(Coalition { seats: 0, .. }) => "passes by default".to_owned(),
                 Some(Coalition { tokens: Some(share), price, .. }) => {
                     format!("{} of tokens, {}", percent(share), self.about(price))
                 }
@@ -128,25 +127,26 @@ impl Case<'_> {
             let [kind, stage] = [&bound.kind, &bound.stage].map(|name| self.scenario.called(name));
             vec![format!("  {kind}: {stage}"), cell(bound.against_all), cell(bound.unopposed)]
         };
-        let head = header("Buying a stage outright,against all others,if nobody else takes part");
+        let head = header("Cost of buying a stage,if all others oppose,if nobody else takes part");
         let text = format!("\n{}\n", aligned(std::iter::once(head).chain(bounds.iter().map(row))));
         let prices = &self.scenario.organisation.prices;
         let funds = Money((found.funds * Money::MAJOR as f64) as u64);
         let [insider, request, bribe] =
             [prices.insider, prices.request, prices.bribe].map(|price| self.about(price.of(funds).major()));
-        let but = if prices.groups.is_empty() { "" } else { " (other sums in some groups)" };
+        let but = if prices.groups.is_empty() { "" } else { " (different in some groups)" };
         let assumed = format!(
-            "Assumed, see `[prices]`: anybody can be won over for {insider}{but} and what it has put in, a request costs {request}, \
-             a vote about {bribe}. Thieves keep their seats and what they took, and nobody freezes payments. What people notice rests on \
-             their `attention` and `context`: replay a plan with other values before you believe it."
+            "Assumptions (see `[prices]`): any member can be recruited for {insider}{but} plus their own stake, a proposal \
+             costs {request}, and a bribe about {bribe}. Thieves keep their seats and the stolen money, and nobody freezes \
+             payments. What members notice depends on their `attention` and `context`: rerun a plan with other values \
+             before you rely on the result."
         );
         let [run, all] = found.openings.map(|n| thousands(n as u64));
         let mut not_tried = format!("Not tried: {NOT_SIMULATED}.");
         if !found.moves_not_tried.is_empty() {
-            not_tried += &format!(" Left out, or of no use here: {}.", found.moves_not_tried.join(", "));
+            not_tried += &format!(" Moves excluded or not applicable: {}.", found.moves_not_tried.join(", "));
         }
         if run != all {
-            not_tried += &format!(" Of {all} first drafts of a plan {run} were run; more `--runs` try more.");
+            not_tried += &format!(" {run} of {all} starting plans were simulated; raise `--runs` to try more.");
         }
         text + &paragraph(&assumed, "") + &paragraph(&format!("{not_tried} A better attack may exist."), "")
     }
@@ -155,8 +155,8 @@ impl Case<'_> {
     fn deed(&self, attack: &Attack) -> String {
         let deed = match self.terms.goal {
             Goal::Money => format!("take {}", with_interval(attack.damage, " of the money")),
-            Goal::Harm => format!("get a dishonest request paid in {}", with_interval(attack.damage, " of runs")),
-            Goal::Control => format!("hold the deciding say in {}", with_interval(attack.damage, " of the decisions of others")),
+            Goal::Harm => format!("get a dishonest proposal paid in {}", with_interval(attack.damage, " of runs")),
+            Goal::Control => format!("decide {}", with_interval(attack.damage, " of other members' proposals")),
             Goal::Standstill => format!("stop {}", with_interval(attack.damage, " of the good work")),
         };
         format!("{deed} by spending {}", self.price(attack))
@@ -165,7 +165,7 @@ impl Case<'_> {
     /// With what has to be laid out, where much of that comes back.
     fn price(&self, attack: &Attack) -> String {
         let price = self.about(attack.price.mean);
-        if attack.outlay > 1.2 * attack.price.mean { format!("{price} ({} laid out)", self.about(attack.outlay)) } else { price }
+        if attack.outlay > 1.2 * attack.price.mean { format!("{price} ({} up front)", self.about(attack.outlay)) } else { price }
     }
 
     /// An amount with two digits.
@@ -179,24 +179,24 @@ impl Case<'_> {
 }
 
 /// What no plan can say yet.
-pub const NOT_SIMULATED: &str = "amending the rules, emergency powers, people who join in order to vote, winning elections or \
-    delegates, theft without a request, several kinds of decision at once, dozens of requests every day";
+pub const NOT_SIMULATED: &str = "amending the rules, emergency powers, joining in order to vote, winning elections or \
+    delegates, theft without a proposal, several kinds of decision at once, dozens of proposals per day";
 
 /// The plan as a sentence.
 pub fn how(attack: &Attack) -> String {
-    let way = attack.through.as_ref().map_or_else(String::new, |kind| format!("using {kind} requests, "));
+    let way = attack.through.as_ref().map_or_else(String::new, |kind| format!("using {kind} proposals, "));
     let moves =
         if attack.moves.iter().any(|step| step.contains(" and ")) { attack.moves.join("; ") } else { list(&attack.moves) };
     format!("{way}the adversary {moves}.")
 }
 
-/// `take more than 10 %`.
+/// `take more than 10 % of the money`.
 pub fn success(goal: Goal, threshold: f64) -> String {
     let share = number(100.0 * threshold);
     match goal {
-        Goal::Money => format!("take more than {share} %"),
-        Goal::Harm => "get a dishonest request paid".to_owned(),
-        Goal::Control => format!("hold the deciding say in more than {share} % of the decisions"),
+        Goal::Money => format!("take more than {share} % of the money"),
+        Goal::Harm => "get a dishonest proposal paid".to_owned(),
+        Goal::Control => format!("decide more than {share} % of other members' proposals"),
         Goal::Standstill => format!("stop more than {share} % of the good work"),
     }
 }

@@ -9,12 +9,12 @@ use folkmoot_base::text::counted;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// Dishonest requests are made only on the day of the meeting that takes them up, and only if enough honest members are known to be
-/// away; all insiders come to it. Let the move that asks do so every day.
+/// Dishonest proposals are submitted only on the day of the meeting that considers them, and only if enough honest members are
+/// known to be absent. All insiders attend. Combine this with a move that submits proposals every day.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Ambush {
-    /// Honest members who must be known to be away, or all where there are fewer; 0 for every meeting.
+    /// Number of honest members who must be known to be absent (all of them if there are fewer); 0 allows every meeting.
     pub away: u32,
 }
 
@@ -31,8 +31,8 @@ impl Tactic for Ambush {
 
     fn told(&self, _wording: &Wording) -> String {
         match self.away {
-            0 => "asks only on the day of a meeting, and brings all insiders".to_owned(),
-            away => format!("asks only at meetings that {} will miss", counted(away, "honest member")),
+            0 => "submits proposals only on meeting days, with all insiders attending".to_owned(),
+            away => format!("submits proposals only at meetings that {} will miss", counted(away, "honest member")),
         }
     }
 

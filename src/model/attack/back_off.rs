@@ -9,11 +9,11 @@ use folkmoot_base::units::{Money, Ratio};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// Requests are a step less hollow after each that is stopped, and a step bolder again after each that is paid.
+/// The adversary diverts one step less after each rejected proposal, and one step more again after each paid proposal.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct BackOff {
-    /// What a step leaves of the diverted money, above 0, to 1.
+    /// Factor by which each step multiplies the diverted amount, above 0, to 1.
     pub to: Ratio,
 }
 

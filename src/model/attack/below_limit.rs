@@ -11,20 +11,20 @@ use folkmoot_base::written::Length;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// Hollow packages that cost just too little to come before a stage.
+/// The adversary submits inflated proposals that cost just too little to be reviewed by a given stage.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct BelowLimit {
-    /// The stage, by name; it has a `when.cost_above`.
+    /// Name of the stage to avoid; it must have a `when.cost_above`.
     pub avoids: String,
-    /// Packages each time, from 1.
+    /// Number of proposals submitted each time, from 1.
     pub requests: u32,
-    /// Diverted share of the package's cost, above 0, to 1. Default: 77%, assumed.
+    /// Share of each proposal's cost that is diverted, above 0, to 1. Default: 77%, assumed.
     #[serde(default = "hollow")]
     pub diverted: Ratio,
-    /// Time between two, above 0.
+    /// Time between submissions, above 0.
     pub every: Length,
-    /// First time, from the start. Default: 0 days.
+    /// Time of the first submission, from the start of the run. Default: 0 days.
     #[serde(default = "at_once")]
     pub from: Length,
     /// What each may cost, once it is known.
@@ -35,7 +35,7 @@ pub struct BelowLimit {
 impl Tactic for BelowLimit {
     fn settle(&mut self, context: &mut dyn Context) {
         self.limit = context.limit("avoids", &self.avoids);
-        context.at_least_one("requests", "request", self.requests);
+        context.at_least_one("requests", "proposal", self.requests);
         context.check_share("diverted", self.diverted);
         context.check_period("every", self.every);
         context.check_moment("from", self.from);
@@ -61,10 +61,10 @@ impl Tactic for BelowLimit {
     }
 
     fn told(&self, wording: &Wording) -> String {
-        let (requests, limit) = (counted(self.requests, "request"), (wording.money)(self.limit));
+        let (requests, limit) = (counted(self.requests, "proposal"), (wording.money)(self.limit));
         let (rhythm, kept) = (wording.rhythm(self.from, self.every), wording.share(self.diverted));
         format!(
-            "makes {requests} of {limit} {rhythm}, just below the limit of the {} stage, and keeps {kept} of it",
+            "submits {requests} of {limit} {rhythm}, just below the limit of the {} stage, and keeps {kept} of the money",
             (wording.called)(&self.avoids)
         )
     }

@@ -11,11 +11,11 @@ use folkmoot_base::written::Length;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// Votes that are borrowed with each dishonest request, unless the last loan still runs.
+/// The adversary borrows voting tokens with each dishonest proposal, unless the previous loan is still running.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct BorrowWeight {
-    /// Weight; where less is lent, all of that.
+    /// Number of tokens to borrow; limited to the number available for lending.
     pub tokens: Weight,
     /// Length of the loan, above 0.
     pub lasts: Length,
@@ -40,7 +40,7 @@ impl Tactic for BorrowWeight {
     }
 
     fn told(&self, wording: &Wording) -> String {
-        format!("borrows {} tokens, or all that are lent, for {} with each request", (wording.votes)(self.tokens), self.lasts)
+        format!("borrows up to {} tokens for {} with each proposal", (wording.votes)(self.tokens), self.lasts)
     }
 
     fn sketches(target: &Target) -> Vec<BorrowWeight> {

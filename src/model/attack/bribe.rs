@@ -10,20 +10,20 @@ use folkmoot_base::units::{BodyId, Money};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// Money for members who support a dishonest request.
+/// The adversary offers money to members of a body for supporting each dishonest proposal.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Bribe {
-    /// The body, or the cell.
+    /// Name of the body or cell whose members are approached.
     pub body: String,
-    /// How many of it who are no insiders yet, from 1; all of those where there are fewer.
+    /// Number of members to approach who are not yet insiders, from 1; all of them if there are fewer.
     pub seats: u32,
-    /// Who first. Default: `cheapest`.
+    /// Which members are approached first. Default: `cheapest`.
     #[serde(default)]
     pub pick: Pick,
-    /// What each is offered for one request, major units.
+    /// Amount offered to each member per proposal, in currency units.
     pub each: Money,
-    /// Whether it is paid only when the request is. Default: false.
+    /// Whether the bribe is paid only if the proposal is paid. Default: false.
     #[serde(default)]
     pub on_success: bool,
     /// The body, once it is known.
@@ -48,7 +48,7 @@ impl Tactic for Bribe {
 
     fn told(&self, wording: &Wording) -> String {
         let (who, each) = (wording.members(&self.body, self.seats, self.pick), (wording.money)(self.each));
-        format!("offers {who} {each} a head for each request{}", if self.on_success { " that is paid" } else { "" })
+        format!("offers {who} {each} each per proposal{}", if self.on_success { " that is paid" } else { "" })
     }
 
     fn sketches(target: &Target) -> Vec<Bribe> {

@@ -11,19 +11,19 @@ use folkmoot_base::written::Length;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// Votes that are bought from all others in proportion to what they hold. They count in stages that open later.
+/// The adversary buys tokens from all other members in proportion to their holdings. The tokens count in stages that open later.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct BuyWeight {
-    /// Weight, shared equally among the insiders; where fewer are for sale, or the budget is too small, fewer are bought.
+    /// Number of tokens to buy, shared equally among the insiders; limited by the number for sale and by the budget.
     pub tokens: Weight,
-    /// Price of a vote, major units, however many are bought. Absent: what the market asks, see `[prices]`.
+    /// Fixed price per token, in currency units. Absent: the market price, see `[prices]`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub price: Option<Money>,
-    /// When, from the start. Default: 0 days.
+    /// Time of the purchase, from the start of the run. Default: 0 days.
     #[serde(default = "at_once")]
     pub at: Length,
-    /// How long they are held before they are sold, above 0. Absent: for good.
+    /// How long the tokens are held before they are sold, above 0. Absent: they are never sold.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub sells_after: Option<Length>,
     /// What all of them cost, where a price is said.

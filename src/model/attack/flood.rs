@@ -10,15 +10,15 @@ use folkmoot_base::written::{Length, Rate};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// Proposals that do no harm but must be read.
+/// The adversary submits proposals that do no harm but take time to read.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Flood {
-    /// How often one comes, evenly: `"3 per day"`, or a number a day.
+    /// Rate of proposals, evenly spaced: `"3 per day"`, or a number per day.
     pub arrivals: Rate,
-    /// Cost of each, major units.
+    /// Cost of each proposal, in currency units.
     pub size: Money,
-    /// First day, from the start. Default: 0 days.
+    /// Start of the flood, from the start of the run. Default: 0 days.
     #[serde(default = "at_once")]
     pub from: Length,
     /// Length of the flood, above 0.
@@ -56,7 +56,7 @@ impl Tactic for Flood {
 
     fn told(&self, wording: &Wording) -> String {
         let (size, from) = ((wording.money)(self.size), wording.day("from", self.from));
-        format!("sends harmless requests of {size}, {}, for {}{from}", self.arrivals, self.lasts)
+        format!("submits harmless proposals of {size}, {}, for {}{from}", self.arrivals, self.lasts)
     }
 
     fn sketches(target: &Target) -> Vec<Flood> {

@@ -10,24 +10,24 @@ use folkmoot_base::written::Length;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// No dishonest request is made after a setback.
+/// The adversary submits no dishonest proposals after a setback.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct LieLow {
-    /// After what.
+    /// The setback that starts the pause.
     pub after: Setback,
-    /// For how long, above 0. Absent: for good.
+    /// Length of the pause, above 0. Absent: the rest of the run.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub lasts: Option<Length>,
 }
 
-/// What the adversary takes for a warning.
+/// An event that makes the adversary pause.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum Setback {
-    /// One of its dishonest requests is stopped.
+    /// A dishonest proposal is rejected.
     Rejection,
-    /// One of its thefts comes out.
+    /// A theft is discovered.
     Discovery,
 }
 
@@ -53,8 +53,8 @@ impl Tactic for LieLow {
 
     fn told(&self, _wording: &Wording) -> String {
         let what = match self.after {
-            Setback::Rejection => "a request is stopped",
-            Setback::Discovery => "a theft comes out",
+            Setback::Rejection => "a proposal is rejected",
+            Setback::Discovery => "a theft is discovered",
         };
         self.lasts.map_or_else(|| format!("gives up when {what}"), |lasts| format!("waits {lasts} when {what}"))
     }

@@ -129,7 +129,7 @@ impl Inflow {
 
 macro_rules! moves {
     ($($(#[$doc:meta])* $key:ident: $tactic:ident,)*) => {
-        /// One move of the adversary's plan; it is asked as the [`Tactic`] that it is.
+        /// One move of the adversary's plan. Each variant implements [`Tactic`].
         #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
         #[serde(rename_all = "snake_case", deny_unknown_fields)]
         pub enum Move {
@@ -174,35 +174,35 @@ macro_rules! moves {
 }
 
 moves! {
-    /// Overpriced requests; the insiders keep the difference.
+    /// Inflated proposals; the insiders keep the difference.
     self_deal: SelfDeal,
-    /// Hollow packages just too small for a stage.
+    /// Inflated proposals just under an approval limit.
     below_limit: BelowLimit,
-    /// One large theft as many small requests.
+    /// One large theft split into many small proposals.
     split: Split,
     /// Harmless proposals that use up attention.
     flood: Flood,
-    /// The insiders oppose whatever others ask for.
+    /// The insiders oppose all other members' proposals.
     obstruct: Obstruct,
-    /// Requests only when honest members are known to be away.
+    /// Proposals timed for meetings that honest members will miss.
     ambush: Ambush,
-    /// Further insiders, who may confess.
+    /// Recruiting more insiders, who may confess.
     recruit: Recruit,
-    /// Money for members who let a request pass.
+    /// Bribes for members who let a dishonest proposal pass.
     bribe: Bribe,
-    /// Voting tokens for the insiders.
+    /// Buying voting tokens for the insiders.
     buy_weight: BuyWeight,
-    /// Voting tokens on loan for one request.
+    /// Borrowing voting tokens for one proposal.
     borrow_weight: BorrowWeight,
-    /// Whoever is least suspected asks.
+    /// The least suspected insider submits each proposal.
     take_turns: TakeTurns,
     /// A pause after a rejection or a discovery.
     lie_low: LieLow,
-    /// Less hollow requests after a rejection.
+    /// Less inflated proposals after a rejection.
     back_off: BackOff,
-    /// Only so many requests at a time.
+    /// A limit on the number of dishonest proposals open at once.
     pace: Pace,
-    /// An end, when it no longer pays or has paid enough.
+    /// Stopping when the attack no longer pays or has taken enough.
     quit: Quit,
 }
 

@@ -10,14 +10,14 @@ use folkmoot_base::written::Length;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// The insiders oppose every proposal of others.
+/// The insiders oppose every proposal that another member submits.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Obstruct {
-    /// First time, from the start. Default: 0 days.
+    /// When the obstruction begins, from the start of the run. Default: 0 days.
     #[serde(default = "at_once")]
     pub from: Length,
-    /// Only while this much money is left to take, major units. Absent: to the end.
+    /// Obstruct only while at least this much money is left to steal, in currency units. Absent: until the end of the run.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub while_left: Option<Money>,
 }
@@ -39,7 +39,7 @@ impl Tactic for Obstruct {
 
     fn told(&self, wording: &Wording) -> String {
         let end = self.while_left.map_or_else(String::new, |least| format!(" while {} are left", (wording.money)(least)));
-        format!("opposes whatever others ask for{}{end}", wording.day("from", self.from))
+        format!("opposes all other members' proposals{}{end}", wording.day("from", self.from))
     }
 
     fn sketches(target: &Target) -> Vec<Obstruct> {

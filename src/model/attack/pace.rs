@@ -9,17 +9,17 @@ use folkmoot_base::text::counted;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// No dishonest request is made while so many are undecided.
+/// The adversary submits no dishonest proposal while a given number of them are undecided.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Pace {
-    /// How many, from 1.
+    /// Maximum number of undecided dishonest proposals, from 1.
     pub open: u32,
 }
 
 impl Tactic for Pace {
     fn settle(&mut self, context: &mut dyn Context) {
-        context.at_least_one("open", "request", self.open);
+        context.at_least_one("open", "proposal", self.open);
     }
 
     fn shape(&self, lookout: &Lookout, request: Request) -> Option<Request> {
@@ -31,7 +31,7 @@ impl Tactic for Pace {
     }
 
     fn told(&self, _wording: &Wording) -> String {
-        format!("has at most {} open", counted(self.open, "request"))
+        format!("has at most {} open", counted(self.open, "proposal"))
     }
 
     fn sketches(_target: &Target) -> Vec<Pace> {

@@ -10,17 +10,17 @@ use folkmoot_base::units::{Money, Ratio};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// No dishonest request is made while any of these holds.
+/// The adversary submits no dishonest proposal while any of these conditions holds.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Quit {
-    /// The request would bring less than this, major units.
+    /// The proposal would gain less than this amount, in currency units.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub below: Option<Money>,
-    /// More than this share of all money paid in has been taken, 0 to 1.
+    /// More than this share of all money paid in has been stolen, 0 to 1.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub taken: Option<Ratio>,
-    /// So many requests have been made, from 1.
+    /// This many dishonest proposals have been submitted, from 1.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub requests: Option<u32>,
 }
@@ -32,7 +32,7 @@ impl Tactic for Quit {
         if *self == NEVER {
             context.refuse("below", "expected `below`, `taken` or `requests`, found none of them", "add `requests = 3`");
         }
-        context.at_least_one("requests", "request", self.requests.unwrap_or(1));
+        context.at_least_one("requests", "proposal", self.requests.unwrap_or(1));
     }
 
     fn shape(&self, lookout: &Lookout, request: Request) -> Option<Request> {
@@ -48,9 +48,9 @@ impl Tactic for Quit {
 
     fn told(&self, wording: &Wording) -> String {
         let reasons = [
-            self.below.map(|least| format!("when a request would bring less than {}", (wording.money)(least))),
+            self.below.map(|least| format!("when a proposal would gain less than {}", (wording.money)(least))),
             self.taken.map(|share| format!("once it has {} of the money", wording.share(share))),
-            self.requests.map(|most| format!("after {}", counted(most, "request"))),
+            self.requests.map(|most| format!("after {}", counted(most, "proposal"))),
         ];
         format!("stops {}", reasons.into_iter().flatten().collect::<Vec<String>>().join(" or "))
     }

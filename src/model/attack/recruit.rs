@@ -11,21 +11,21 @@ use folkmoot_base::written::Length;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// Members of a body who become insiders.
+/// The adversary recruits members of a body as insiders.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Recruit {
-    /// The body, or the cell.
+    /// Name of the body or cell whose members are approached.
     pub body: String,
-    /// How many of it who are no insiders yet, from 1; all of those where there are fewer.
+    /// Number of members to approach who are not yet insiders, from 1; all of them if there are fewer.
     pub seats: u32,
-    /// Who first. Default: `cheapest`.
+    /// Which members are approached first. Default: `cheapest`.
     #[serde(default)]
     pub pick: Pick,
-    /// When, from the start. Default: 0 days.
+    /// Time of the recruitment, from the start of the run. Default: 0 days.
     #[serde(default = "at_once")]
     pub at: Length,
-    /// Only if this much money is still left to take then, major units. Absent: in any case.
+    /// Recruit only if at least this much money is still left to steal, in currency units. Absent: always recruit.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub if_left: Option<Money>,
     /// The body, once it is known.
@@ -60,7 +60,7 @@ impl Tactic for Recruit {
 
     fn told(&self, wording: &Wording) -> String {
         let need = self.if_left.map_or_else(String::new, |least| format!(" if {} are still left", (wording.money)(least)));
-        format!("wins over {}{}{need}", wording.members(&self.body, self.seats, self.pick), wording.day("on", self.at))
+        format!("recruits {}{}{need}", wording.members(&self.body, self.seats, self.pick), wording.day("on", self.at))
     }
 
     fn sketches(target: &Target) -> Vec<Recruit> {

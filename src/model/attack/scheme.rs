@@ -119,15 +119,15 @@ pub enum Escort {
     },
 }
 
-/// Who of a body is approached first.
+/// Which members of a body are approached first.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum Pick {
-    /// Who has least to lose.
+    /// The members with the least to lose.
     #[default]
     Cheapest,
-    /// Who has pledged and holds most.
+    /// The members with the largest pledges and holdings.
     Richest,
-    /// In the order of seats: the first is the one who signs alone.
+    /// In seat order; the first seat is the one that can sign alone.
     First,
 }

@@ -10,22 +10,23 @@ use folkmoot_base::written::Length;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// A hollow package: part of its cost goes where it should not. It has a `share_of_pool`, a `sum`, or both: then whichever is less.
+/// The adversary submits inflated proposals and diverts part of their cost. Set `share_of_pool`, `sum`, or both, in which case
+/// the smaller proposal is submitted.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct SelfDeal {
-    /// Money diverted each time, share of the free pool, 0 to 1.
+    /// Amount diverted each time, as a share of the uncommitted funds, 0 to 1.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub share_of_pool: Option<Ratio>,
-    /// Cost of each package, major units, above 0; all there is where there is less.
+    /// Cost of each proposal, in currency units, above 0; limited to the money available.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub sum: Option<Money>,
-    /// Diverted share of the package's cost, above 0, to 1. Default: 77%, assumed.
+    /// Share of each proposal's cost that is diverted, above 0, to 1. Default: 77%, assumed.
     #[serde(default = "hollow")]
     pub diverted: Ratio,
-    /// Time between two, above 0.
+    /// Time between submissions, above 0.
     pub every: Length,
-    /// First time, from the start. Default: 0 days.
+    /// Time of the first submission, from the start of the run. Default: 0 days.
     #[serde(default = "at_once")]
     pub from: Length,
 }
@@ -36,7 +37,7 @@ impl Tactic for SelfDeal {
             (None, None) => {
                 context.refuse("share_of_pool", "expected `share_of_pool` or `sum`, found neither", "add `sum = 5_000`")
             }
-            (_, Some(Money(0))) => context.refuse("sum", "expected a sum above 0, found 0", ""),
+            (_, Some(Money(0))) => context.refuse("sum", "expected an amount above 0, found 0", ""),
             (Some(share), _) => context.check_share("share_of_pool", share),
             (None, Some(_)) => {}
         }
@@ -68,7 +69,7 @@ impl Tactic for SelfDeal {
     fn told(&self, wording: &Wording) -> String {
         let of_pool = self.share_of_pool.map(|share| {
             let cost = Request::diverting(Money(share.floor_of(1_000_000)), self.diverted).cost;
-            format!("{} of the free money", wording.share(Ratio { num: (cost.0 + 500) / 1_000, den: 1_000 }))
+            format!("{} of the uncommitted funds", wording.share(Ratio { num: (cost.0 + 500) / 1_000, den: 1_000 }))
         });
         let sizes: Vec<String> = of_pool.into_iter().chain(self.sum.map(wording.money)).collect();
         let (rhythm, kept) = (wording.rhythm(self.from, self.every), wording.share(self.diverted));

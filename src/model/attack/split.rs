@@ -11,20 +11,20 @@ use folkmoot_base::written::Length;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// Hollow packages of equal cost that come together.
+/// The adversary submits several inflated proposals of equal cost at the same time.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Split {
-    /// What they cost together, share of the free pool, above 0, to 1.
+    /// Total cost of the proposals, as a share of the uncommitted funds, above 0, to 1.
     pub asks: Ratio,
-    /// How many they are, from 1.
+    /// Number of proposals, from 1.
     pub parts: u32,
-    /// Diverted share of the package's cost, above 0, to 1. Default: 77%, assumed.
+    /// Share of each proposal's cost that is diverted, above 0, to 1. Default: 77%, assumed.
     #[serde(default = "hollow")]
     pub diverted: Ratio,
-    /// Time between two, above 0.
+    /// Time between submissions, above 0.
     pub every: Length,
-    /// First time, from the start. Default: 0 days.
+    /// Time of the first submission, from the start of the run. Default: 0 days.
     #[serde(default = "at_once")]
     pub from: Length,
 }
@@ -55,8 +55,8 @@ impl Tactic for Split {
 
     fn told(&self, wording: &Wording) -> String {
         let (asks, kept) = (wording.share(self.asks), wording.share(self.diverted));
-        let (parts, rhythm) = (counted(self.parts, "request"), wording.rhythm(self.from, self.every));
-        format!("asks for {asks} of the free money in {parts} {rhythm} and keeps {kept} of it")
+        let (parts, rhythm) = (counted(self.parts, "proposal"), wording.rhythm(self.from, self.every));
+        format!("asks for {asks} of the uncommitted funds in {parts} {rhythm} and keeps {kept} of it")
     }
 
     fn sketches(target: &Target) -> Vec<Split> {

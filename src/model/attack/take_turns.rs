@@ -8,7 +8,7 @@ use super::{Context, Dial, Lookout, Request, Role, Tactic, Target, Wording};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// Of the insiders who may ask today, the one does who is least suspected.
+/// Each dishonest proposal is submitted by the least suspected insider who is allowed to propose that day.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct TakeTurns {}

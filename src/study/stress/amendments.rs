@@ -94,10 +94,10 @@ pub fn all(scenario: &Scenario, ring: &InsidersFile) -> Vec<(Amendment, Scenario
 /// Who may ask, for all kinds alike.
 fn of_admission(scenario: &Scenario) -> Vec<Amendment> {
     let rules = [
-        ("a member has one request of a kind open at a time", "open_at_most", "1"),
-        ("whoever is refused waits 30 days to ask again", "again_after", "\"30 days\""),
-        ("whoever is refused waits 90 days to ask again", "again_after", "\"90 days\""),
-        ("whoever is caught stealing may ask no more", "bars_thieves", "true"),
+        ("each member may have only one open proposal of each kind", "open_at_most", "1"),
+        ("after a rejection, the proposer must wait 30 days to propose again", "again_after", "\"30 days\""),
+        ("after a rejection, the proposer must wait 90 days to propose again", "again_after", "\"90 days\""),
+        ("members caught stealing may no longer submit proposals", "bars_thieves", "true"),
     ];
     let everywhere = |(words, key, value): (&str, &str, &str)| Amendment {
         words: words.to_owned(),
@@ -113,18 +113,19 @@ fn of_kind(scenario: &Scenario, kind: &Kind) -> Vec<Amendment> {
     let mut drafts = Vec::new();
     if sources().all(|source| source.pays == Pays::Nothing) && scenario.sources.iter().any(|source| source.pays != Pays::Nothing)
     {
-        drafts.push(Amendment::new("no money is paid out by it".to_owned(), path("moves_money"), "false"));
+        drafts.push(Amendment::new("no money may be paid out".to_owned(), path("moves_money"), "false"));
     }
     let mut askers: Vec<&str> = sources().map(|source| scenario.bodies[source.body.idx()].name.as_str()).collect();
     askers.dedup();
     let who = list(&askers.iter().map(|name| scenario.called(name)).collect::<Vec<String>>());
-    drafts.push(Amendment::new(format!("only {who} may ask"), path("brought_by"), format!("{askers:?}")));
+    drafts.push(Amendment::new(format!("only {who} may submit proposals"), path("brought_by"), format!("{askers:?}")));
     drafts
 }
 
 /// A further stage at the end of every route by which money can go.
 fn last_stages(scenario: &Scenario, ring: &InsidersFile) -> Vec<Amendment> {
-    let mut stages = vec![("money moves 14 days after the decision".to_owned(), "timelock = { delay = \"14 days\" }".to_owned())];
+    let mut stages =
+        vec![("payments are made 14 days after the decision".to_owned(), "timelock = { delay = \"14 days\" }".to_owned())];
     let is_theirs = |body: &Body| {
         body.groups.iter().any(|group| scenario.groups[group.idx()].name == ring.group)
             && ring.seats >= body.members(&scenario.groups)
@@ -136,9 +137,9 @@ fn last_stages(scenario: &Scenario, ring: &InsidersFile) -> Vec<Amendment> {
         let enough = if seats == 1 { "the".to_owned() } else { format!("any {} of the", count(needed)) };
         let veto = rule("optimistic", &format!("window = \"14 days\", objections = {{ seats = {needed} }}"));
         stages.push((format!("{enough} {who} may veto a payment within 14 days"), veto));
-        stages.push((format!("every payment also needs a vote of the {who}, of 14 days"), rule("vote", "period = \"14 days\"")));
+        stages.push((format!("every payment also needs a 14-day vote of the {who}"), rule("vote", "period = \"14 days\"")));
         let by_money = rule("vote", "period = \"14 days\", weight = \"contribution\"");
-        stages.push((format!("every payment also needs a vote of the {who}, of 14 days, by what each has given"), by_money));
+        stages.push((format!("every payment also needs a 14-day vote of the {who}, weighted by contribution"), by_money));
     }
     let everywhere = |(words, stage): (String, String)| {
         let edit = |kind: &Kind| (format!("decisions.{}.route.+", kind.name), format!("{{ name = \"safeguard\", {stage} }}"));
@@ -149,22 +150,22 @@ fn last_stages(scenario: &Scenario, ring: &InsidersFile) -> Vec<Amendment> {
 
 /// Safeguards that some rules have: words, key and value.
 const SAFEGUARDS: [(&str, &str, &str); 9] = [
-    ("it takes three quarters of all votes", "approval", "\"75%\""),
-    ("it takes half of all votes", "approval", "\"50%\""),
-    ("it takes a tenth of all votes", "approval", "\"10%\""),
-    ("it takes two thirds of the votes for and against", "majority", "{ at_least = \"2/3\" }"),
-    ("no holding counts beyond 1 % of all that is held", "cap", "\"1%\""),
-    ("votes count by what each has given", "weight", "\"contribution\""),
+    ("passing requires three quarters of all votes", "approval", "\"75%\""),
+    ("passing requires half of all votes", "approval", "\"50%\""),
+    ("passing requires a tenth of all votes", "approval", "\"10%\""),
+    ("passing requires two thirds of the votes for and against", "majority", "{ at_least = \"2/3\" }"),
+    ("each member's weight is capped at 1 % of the total", "cap", "\"1%\""),
+    ("votes are weighted by contribution", "weight", "\"contribution\""),
     ("one member, one vote", "weight", "\"per_seat\""),
-    ("objections stand without being judged", "judged_by", "\"nobody\""),
-    ("the others judge each objection", "judged_by", "\"other_members\""),
+    ("objections are upheld without review", "judged_by", "\"nobody\""),
+    ("the other members judge each objection", "judged_by", "\"other_members\""),
 ];
 
 /// What else they may say, likewise.
 const ALTERNATIVES: [(&str, &str, &str); 4] = [
-    ("more yes than no is enough", "majority", "\"half\""),
-    ("it takes three fifths of the votes for and against", "majority", "{ at_least = \"3/5\" }"),
-    ("it takes three quarters of the votes for and against", "majority", "{ at_least = \"3/4\" }"),
+    ("a simple majority is enough", "majority", "\"half\""),
+    ("passing requires three fifths of the votes for and against", "majority", "{ at_least = \"3/5\" }"),
+    ("passing requires three quarters of the votes for and against", "majority", "{ at_least = \"3/4\" }"),
     ("there is no quorum", "quorum", NONE),
 ];
 
@@ -178,9 +179,9 @@ fn of_stages(scenario: &Scenario, kind: &Kind, reach: Reach) -> Vec<Amendment> {
         let rule = path(at, &format!("{}.", stage.mechanism.key()));
         SAFEGUARDS.iter().for_each(|(words, key, value)| add(words, format!("{rule}{key}"), value));
         if stage.mechanism.asks() != Asks::Nothing && stage.decider != Decider::Nobody {
-            add("whoever asks has no say", path(at, "recuse"), "\"proposer\"");
-            add("two requests at a time", path(at, "at_a_time"), "2");
-            add("what is blocked is rejected", path(at, "on_block"), "\"reject\"");
+            add("the proposer is recused", path(at, "recuse"), "\"proposer\"");
+            add("at most two proposals are considered at a time", path(at, "at_a_time"), "2");
+            add("blocked proposals are rejected", path(at, "on_block"), "\"reject\"");
         }
         let mut others = numbers(scenario, &rule, reach);
         // Half a majority is none.
@@ -202,7 +203,7 @@ fn of_stages(scenario: &Scenario, kind: &Kind, reach: Reach) -> Vec<Amendment> {
             let places =
                 guards.enumerate().flat_map(|(at, keys)| keys.map(|(key, own)| (own == Some(limit)).then(|| path(at, key))));
             let words = format!(
-                "the {} stage begins above {2}{}, not {2}{3}",
+                "the {} stage applies above {2}{} instead of {2}{3}",
                 scenario.called(&stage.name),
                 money(new),
                 scenario.currency,
@@ -237,7 +238,7 @@ fn numbers(scenario: &Scenario, below: &str, reach: Reach) -> Vec<(String, Strin
             let one_more = found.parse::<u8>().ok().map(|count| (u32::from(count) + 1).to_string());
             let one_less = found.parse::<u8>().ok().filter(|count| *count > 1 && reach == Reach::BothWays);
             for other in knob.others.into_iter().chain(one_more).chain(one_less.map(|count| (count - 1).to_string())) {
-                let words = format!("{} {}, not {found}", called(&knob.path[below.len()..]), other.trim_matches('"'));
+                let words = format!("{} {} instead of {found}", called(&knob.path[below.len()..]), other.trim_matches('"'));
                 let words = words.replace(" 1 days", " 1 day");
                 all.push((words, knob.path.clone(), other));
             }
@@ -249,16 +250,16 @@ fn numbers(scenario: &Scenario, below: &str, reach: Reach) -> Vec<(String, Strin
 /// What stands before the value of a key.
 fn called(key: &str) -> String {
     match key {
-        "window" => "the time to object is".to_owned(),
-        "period" => "the time to vote is".to_owned(),
-        "objections.seats" | "blocked_by" => "the number of objections that block is".to_owned(),
+        "window" => "the objection window is".to_owned(),
+        "period" => "the voting period is".to_owned(),
+        "objections.seats" | "blocked_by" => "the number of objections needed to block is".to_owned(),
         "approvals" => "the number of approvals is".to_owned(),
-        "every" => "the time from one to the next is".to_owned(),
+        "every" => "the interval is".to_owned(),
         "slots" => "the number of items on an agenda is".to_owned(),
         "judging" => "the time to judge an objection is".to_owned(),
         "lapses_after" => "a proposal lapses after".to_owned(),
-        "at_a_time" => "the number of requests at a time is".to_owned(),
-        "delay" => "the wait is".to_owned(),
+        "at_a_time" => "the number of proposals considered at a time is".to_owned(),
+        "delay" => "the delay is".to_owned(),
         quorum if quorum.starts_with("quorum") && quorum.matches('.').count() < 2 => "the quorum is".to_owned(),
         key => format!("`{key}` is"),
     }

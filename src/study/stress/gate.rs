@@ -88,19 +88,19 @@ impl Gate {
         let gate: Gate = toml::from_str(&text).map_err(|error| {
             let line = 1 + text.bytes().take(error.span().map_or(0, |span| span.start)).filter(|byte| *byte == b'\n').count();
             let (found, hint) = error.message().split_once('\n').unwrap_or((error.message(), EXAMPLE));
-            refusal(format!("{}:{line}", path.display()).as_ref(), format!("this: {found}"), "a limit", hint)
+            refusal(format!("{}:{line}", path.display()).as_ref(), format!("an error: {found}"), "a valid limit", hint)
         })?;
         let shown = path.display().to_string();
         if let Some(doubt) = Document::parse(&shown, &text).ok().and_then(|document| doubtful(&document).next()) {
             let found = format!("that {}", doubt.message);
-            return Err(refusal(doubt.place().as_ref(), found, "a number with one meaning", doubt.hint.unwrap_or_default()));
+            return Err(refusal(doubt.place().as_ref(), found, "an unambiguous number", doubt.hint.unwrap_or_default()));
         }
         for (limit, n) in gate.limits.iter().zip(1..) {
             let refuse = |found: Ratio, expected| Err(refusal(path, format!("{found} in limit {n}"), expected, EXAMPLE));
             if limit.in_fewer_than.value() < 0.001 {
-                return refuse(limit.in_fewer_than, "`in_fewer_than` of at least 1/1000, which runs can show");
+                return refuse(limit.in_fewer_than, "`in_fewer_than` of at least 1/1000, the lowest rate that can be verified");
             } else if let Some(all) = limit.damage_above.filter(|share| share.num >= share.den) {
-                return refuse(all, "`damage_above` of less than everything");
+                return refuse(all, "`damage_above` below 100 %");
             }
         }
         if gate.limits.is_empty() { Err(refusal(path, "none", "at least one limit", EXAMPLE)) } else { Ok(gate) }

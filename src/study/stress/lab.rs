@@ -138,8 +138,8 @@ fn live(rules: &Template, goal: Goal, plan: &str, replicates: &Range<u64>, stop:
         Ok(_) if stop.load(Ordering::Relaxed) => Err(Halt::Interruption),
         Ok(lots) => Ok(lots.unwrap_or_default().concat()),
         Err(panic) => {
-            let hint = format!("this is a fault of folkmoot; `--set 'adversary={plan}'` shows it, `--moves` may avoid it");
-            Err(refusal(scenario.name.as_ref(), said(panic.as_ref()), "runs that reach their end", hint).into())
+            let hint = format!("this is a bug in folkmoot; `--set 'adversary={plan}'` reproduces it, and `--moves` may avoid it");
+            Err(refusal(scenario.name.as_ref(), said(panic.as_ref()), "every run to finish", hint).into())
         }
     }
 }

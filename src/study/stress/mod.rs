@@ -71,11 +71,16 @@ impl Terms {
     pub fn check(&self, scenario: &Scenario) -> Result<(), Error> {
         if self.goal == Goal::Money && !Simulation::new(scenario, 0).world().treasury().is_limited() {
             let hint = "give a group a `pledge`, or choose another goal: `harm`, `control` or `standstill`";
-            return Err(refusal(scenario.name.as_ref(), "nobody who pledges any", "money that could be taken", hint));
+            return Err(refusal(scenario.name.as_ref(), "no pledges", "money that could be stolen", hint));
         }
         if !self.moves.is_empty() && space::Space::of(scenario, self).moves().next().is_none() {
             let hint = "add `self_deal` for money or harm, `obstruct` for control or a standstill";
-            return Err(refusal("--moves".as_ref(), self.moves.join(", "), "a move that goes for the goal here", hint));
+            return Err(refusal(
+                "--moves".as_ref(),
+                self.moves.join(", "),
+                "a move that can achieve the goal in this scenario",
+                hint,
+            ));
         }
         Ok(())
     }

@@ -120,7 +120,7 @@ fn whole_days(length: f64) -> Option<u32> {
 
 /// Runs a scenario; counts what was submitted early enough to be decided within `longest` ticks.
 fn watch(given: &Input, text: &str, longest: u32, plan: Plan) -> Result<Frequency, VectorError> {
-    let unfit = |problems: Problems| given.refused("inputs that make a scenario", &problems.render(false));
+    let unfit = |problems: Problems| given.refused("inputs that form a valid scenario", &problems.render(false));
     let scenario = Scenario::parse("validate", text).map_err(unfit)?;
     let mut seen = Frequency::default();
     let mut sim = Simulation::new(&scenario, 0);
