@@ -13,46 +13,47 @@ const EXAMPLES: &str = "\
 Examples:
   folkmoot new partnership
   folkmoot check partnership.toml                  errors, with line, column and a suggested fix
-  folkmoot check partnership.toml --resolved       the whole scenario, every default written out
-  folkmoot check partnership.toml --dead           parameters that move no metric
+  folkmoot check partnership.toml --resolved       the whole scenario with every default filled in
+  folkmoot check partnership.toml --dead           parameters that affect no metric
   folkmoot check --schema > scenario.schema.json   for editors that complete and check TOML
 
-Drafting errors are warnings, each with what mends it. In JSON a warning is {kind, place, found, expected, hint},
-and `kind` is null or one of:
-  gap_or_overlap      limits of cost that do not meet
-  rounded_threshold   66.7% of nine seats are seven, 2/3 are six
-  unmet_quorum        met less than one time in ten
-  unreachable_stage   nothing comes to it
-  decisive_seat       one seat passes or stops everything, and no rule says so
-  short_window        time is over before people have read
-  office_at_meeting   what one person decides waits for a meeting
-  unheld_weight       nobody holds what is counted
-  futile_objections   objections that are never enough
-  short_runway        the money ends before the run does
-Who reads and votes is counted in a few trial runs without the adversary; nothing is written. A stage that
-they seldom come to is sent proposals of its own; one that could not be tried even so is named (`untried`).
+Drafting flaws are reported as warnings, each with a suggested fix. In JSON a warning is
+{kind, place, found, expected, hint}, and `kind` is null or one of:
+  gap_or_overlap      the cost limits of stages leave a gap or overlap
+  rounded_threshold   rounding changes a threshold: 66.7% of nine seats is seven, but 2/3 is six
+  unmet_quorum        a quorum is met less than one time in ten
+  unreachable_stage   no proposal reaches a stage
+  decisive_seat       one seat can pass or block everything, although no rule grants that power
+  short_window        a stage ends before members have read the proposal
+  office_at_meeting   a decision by one person has to wait for a meeting
+  unheld_weight       nobody holds what votes are weighted by
+  futile_objections   objections can never block a proposal
+  short_runway        the money runs out before the run ends
+Participation is measured in a few pilot runs without the adversary; no files are written. A stage that these
+runs seldom reach is tested with extra proposals. If it still cannot be tested, it is listed (`untried`).
 
-One run may be expected to take 400 MB of memory, to have 100 000 ideas and to last 10 million ticks, on every
-machine alike: half a million parties; dates times metrics go up to 200 000. What asks for more is refused at
-the key that makes it so; as a point of a sweep it is a row that says `too_large`.
+The limits for one run are the same on every machine: an estimated 400 MB of memory (about 500 000 members),
+100 000 expected proposals (submitted or not), 10 million ticks, and 200 000 values (reporting dates times
+metrics). A scenario above a limit is rejected, and the error names the key responsible. In a sweep, such a
+design point becomes a row marked `too_large`.
 
-A scenario or experiment file may have 2 MB; a table of members 32 MB, 500 000 rows and 3 million cells.
+A scenario or experiment file is limited to 2 MB, and a table of members to 32 MB, 500 000 rows and 3 million cells.
 At most 50 errors and 50 warnings are listed at a time.";
 
-/// Check a scenario: what is wrong with it, and what is drafted badly
+/// Check a scenario for errors and drafting flaws
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Args {
     /// The scenario file
     #[arg(required_unless_present = "schema")]
     scenario: Option<PathBuf>,
-    /// Change the scenario at a dotted path before checking it; may be given more than once
+    /// Override the scenario key at a dotted path before checking; may be repeated
     #[arg(long = "set", value_name = "PATH=VALUE", value_parser = super::scenario::edit)]
     sets: Vec<super::scenario::Edit>,
-    /// Print the whole scenario, every default written out
+    /// Print the whole scenario with every default filled in
     #[arg(long)]
     resolved: bool,
-    /// Vary every parameter, one at a time, over 8 replicates under the same dice, and list what moves no metric
+    /// List the parameters that affect no metric, varying each in turn over 8 runs with common random numbers
     #[arg(long, conflicts_with_all = ["resolved", "schema"])]
     dead: bool,
     /// Print the JSON Schema of scenario files
@@ -109,12 +110,12 @@ fn as_json(scenario: &Scenario, warnings: &[Problem], untried: &[String], is_res
 
 fn summary(scenario: &Scenario) -> String {
     format!(
-        "{} is sound: {}, {}, {}, {}, {}\n",
+        "{} is valid: {}, {}, {}, {}, {}\n",
         scenario.name,
-        count(scenario.demand.parties as usize, "party", "parties"),
+        count(scenario.demand.parties as usize, "member", "members"),
         count(scenario.bodies.len(), "body", "bodies"),
         count(scenario.cells.len(), "cell", "cells"),
-        count(scenario.sources.len(), "stream of proposals", "streams of proposals"),
+        count(scenario.sources.len(), "proposal stream", "proposal streams"),
         count(scenario.kinds.len(), "kind of decision", "kinds of decision"),
     )
 }
@@ -124,7 +125,7 @@ fn demand(scenario: &Scenario) -> String {
     let demand = &scenario.demand;
     let dates = count(demand.dates as usize, "reporting date", "reporting dates");
     let (ticks, ideas) = (count(scenario.horizon.0 as usize, "tick", "ticks"), demand.proposals());
-    format!("a run has {ticks}, {dates} and about {ideas:.0} ideas, and takes about {} of memory\n", in_bytes(demand.bytes()))
+    format!("a run has {ticks}, {dates} and about {ideas:.0} proposals, and needs about {} of memory\n", in_bytes(demand.bytes()))
 }
 
 /// What would be asked of cells and money if everything submitted were approved.
@@ -134,13 +135,13 @@ fn at_full_approval(scenario: &Scenario, warnings: &[Problem]) -> String {
     let loads: Vec<String> = loads.map(|(cell, load)| format!("{} {:.0} %", cell.name, load * 100.0)).collect();
     let mut text = String::new();
     if !loads.is_empty() {
-        text += &format!("if all that is submitted were approved, cells would be busy: {}\n", loads.join(", "));
+        text += &format!("if every proposal were approved, the load on cells would be: {}\n", loads.join(", "));
     }
     if let Some(months) = outlook.runway_months {
-        text += if loads.is_empty() { "if all that is submitted were approved," } else { "and" };
-        text += &format!(" the money would last {months:.1} months, and a run lasts {:.1}\n", outlook.horizon_months);
+        text += if loads.is_empty() { "if every proposal were approved," } else { "and" };
+        text += &format!(" the money would last {months:.1} months (a run lasts {:.1})\n", outlook.horizon_months);
         if months >= outlook.horizon_months && warnings.iter().any(|warning| warning.flaw == Some(Flaw::ShortRunway)) {
-            text += "but that counts all of it, and not all is at hand when work needs it: see the warning\n";
+            text += "but not all of that money is available when work needs it: see the warning\n";
         }
     }
     text
@@ -150,7 +151,7 @@ fn at_full_approval(scenario: &Scenario, warnings: &[Problem]) -> String {
 fn not_tried(stages: &[String]) -> String {
     let line = |path: &String| {
         format!(
-            "not tried: whether enough take part in `{}`, which trial runs decide too little in\n",
+            "not tested: participation in `{}`, because the pilot runs make too few decisions there\n",
             crate::text::visible(path)
         )
     };

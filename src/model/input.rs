@@ -42,7 +42,7 @@ impl Limit {
     pub const SMALL: Limit = Limit { megabytes: 2, hint: "check that this is the right file, or split it" };
 
     /// Files that Folkmoot wrote into an output folder, where a scenario or experiment has its tables written out.
-    pub const STORED: Limit = Limit { megabytes: 100, hint: "Folkmoot writes no such file: restore it from a copy" };
+    pub const STORED: Limit = Limit { megabytes: 100, hint: "Folkmoot never writes a file this large: restore it from a copy" };
 
     /// Returns the limit of the scenario or experiment at `path`, which is higher if Folkmoot wrote it into an output folder.
     pub fn of_toml(path: &Path) -> Limit {

@@ -190,7 +190,8 @@ fn a_point_that_is_too_large_is_a_row_and_the_others_run() {
     assert!(stdout(&verified).contains("6 of 6 made again (seed 0): the same bytes"), "{}", stdout(&verified));
     let id = &large[0][..16];
     assert!(
-        stdout(&place.folkmoot(&["replay", id, "all"])).contains("Its status is `too_large`: expected a run of at most 400.0 MB")
+        stdout(&place.folkmoot(&["replay", id, "all"]))
+            .contains("Its status is `too_large`: expected a run that needs at most 400.0 MB")
     );
     assert_eq!(code(&place.folkmoot(&["replay", id, "all", "--trace"])), 2);
     for part in ["0/2", "1/2"] {
@@ -258,7 +259,7 @@ fn what_is_thousands_deep_or_long_is_refused_at_once() {
     let path = format!("people.members{}", ".a".repeat(30_000));
     refused_at_once(
         || sweep(&place, "", &format!("\"{path}\" = [1, 2]"), &["--dry-run"]),
-        "expected a path of at most 20 words, found 30002",
+        "expected a path of at most 20 parts, found 30002",
     );
     refused_at_once(|| place.folkmoot(&["check", "council.toml", "--set", &format!("{path}=1")]), "found 30002");
     let (open, close) = ("[".repeat(20_000), "]".repeat(20_000));

@@ -48,10 +48,10 @@ const PLANTED: &[(Flaw, &[(&str, &str)])] = &[
         ("CHAIR, when.cost_at_most = 20000; VOTE, when.cost_above = 10000", "1.when"),
         ("CHAIR, when.cost_at_most = 5000; VETO, when.cost_at_most = 20000; VOTE, when.cost_above = 20000", "1.when"),
         ("CHAIR, when.cost_at_most = 5000; VETO, when.cost_above = 3000; VOTE, when.cost_above = 20000", "1.when"),
-        ("VOTE, when.cost_at_most = 5000000", "take `cost_at_most` out & 0.when={}"),
+        ("VOTE, when.cost_at_most = 5000000", "remove `cost_at_most` & 0.when={}"),
         ("CHAIR; VOTE, when = { cost_above = 5000, cost_at_most = 20000 }",
-            "take `cost_at_most` out & 1.when={ cost_above = 5000 }"),
-        ("VETO, on_block.escalate = 'vote'; VOTE, only = 'escalated', when.cost_above = 5000", "take `when` out & 1.when={}"),
+            "remove `cost_at_most` & 1.when={ cost_above = 5000 }"),
+        ("VETO, on_block.escalate = 'vote'; VOTE, only = 'escalated', when.cost_above = 5000", "remove `when` & 1.when={}"),
     ]),
     (Flaw::RoundedThreshold, &[
         ("VOTE & 0.vote.weight=tokens & people.founder.tokens=20 & people.trustees.count=10 & 0.vote.approval=66.7%",
@@ -82,10 +82,11 @@ const PLANTED: &[(Flaw, &[(&str, &str)])] = &[
           & proposals.grants.merit=3 & 1.vote.quorum.participation=90%",
             "1.vote"),
         ("POLL, on_lapse.escalate = 'executive'; CHAIR, only = 'escalated' & 0.vote.quorum.participation=75%",
-            "goes on to `executive` & 0.vote.quorum.participation=15%"),
+            "goes to `executive` & 0.vote.quorum.participation=15%"),
         ("POLL, on_lapse.escalate = 'again'; POLL, name = 'again', only = 'escalated' & people.members.turnout=40% \
-          & 0.vote.quorum.participation=40% & 1.vote.quorum.participation=40%", "brings nobody new & 1.vote.quorum.participation=20%"),
-        ("council = { body = 'assembly', approvals = 35 } & proposals.grants.merit=3", "fewer answers & 0.council.approvals=3"),
+          & 0.vote.quorum.participation=40% & 1.vote.quorum.participation=40%",
+            "attracts no new voters & 1.vote.quorum.participation=20%"),
+        ("council = { body = 'assembly', approvals = 35 } & proposals.grants.merit=3", "fewer responses & 0.council.approvals=3"),
     ]),
     (Flaw::UnreachableStage, &[
         ("VETO; VOTE, only = 'escalated'", "0"),
@@ -100,7 +101,7 @@ const PLANTED: &[(Flaw, &[(&str, &str)])] = &[
         ("SIGN & bodies.board.meets.every=2 years", "shorten it & bodies.board.meets.every=30 days"),
     ]),
     (Flaw::DecisiveSeat, &[
-        ("SIGN & 0.council.approvals=1 & 0.council.committees=2", "unless that is meant & people.founder.count=3"),
+        ("SIGN & 0.council.approvals=1 & 0.council.committees=2", "unless that is intended & people.founder.count=3"),
         ("vote = { body = 'board' } & people.trustees.count=4 & bodies.board.meets.attendance=40%", "bodies.board.meets"),
         ("VOTE & 0.vote.weight=contribution", "0.vote"),
         ("VOTE & 0.vote.weight=tokens & people.founder.tokens=50 & 0.vote.majority.at_least=2/3", "0.vote"),
@@ -156,15 +157,15 @@ const PLANTED: &[(Flaw, &[(&str, &str)])] = &[
     ]),
     (Flaw::ShortRunway, &[
         ("round = { body = 'board', every = '30 days', budget = 50000, by = 'greedy' } & people.founder.pledge=150000",
-            "more paid in by then & people.founder.pledge=900000"),
+            "money paid in during the run & people.founder.pledge=900000"),
         ("CHAIR & proposals.grants.size=10000 & proposals.grants.selective=false & people.founder.pledge=105000",
-            "have 260000 more & people.founder.pledge=365000"),
+            "during the run by 260000, & people.founder.pledge=365000"),
         ("CHAIR & people.founder.pledge=800000 & people.founder.tranches={ count = 8, every = '1 year' }",
-            "more paid in by then & people.founder.tranches.every=30 days"),
+            "money paid in during the run & people.founder.tranches.every=30 days"),
         ("CHAIR & proposals.grants.size=10000 & people.founder.pledge=350000 & people.founder.tranches={ count = 2, every = '355 days' }",
             "people.founder.tranches"),
         ("CHAIR & cells.team={ members = 3, budget = { amount = 90000000, every = '1 year' } }",
-            "budgets set 90000000 aside & cells.team.budget.amount=1000"),
+            "budgets reserve 90000000, & cells.team.budget.amount=1000"),
     ]),
 ];
 
@@ -325,10 +326,14 @@ fn check_shows_the_place_and_names_the_kind() {
 #[test]
 fn check_tells_of_queues_of_what_it_could_not_try_and_of_a_kind_that_nobody_wrote() {
     for (stages, set, words) in [
-        ("SIGN", "bodies.board.meets.slots=1", "for each meeting of `board`, which deals with 1"),
-        ("VOTE, one_per = '60 days'", "seed=1", "still wait for their turn in `vote`"),
-        ("POLL", "horizon=10 days", "not tried: whether enough take part in `decisions.grant.route.vote`"),
-        ("VOTE", "cells.team={ members = 3, budget = { amount = 90000000, every = '1 year' } }", "not all is at hand"),
+        ("SIGN", "bodies.board.meets.slots=1", "per meeting of `board`, which handles 1"),
+        ("VOTE, one_per = '60 days'", "seed=1", "are still queued for `vote`"),
+        ("POLL", "horizon=10 days", "not tested: participation in `decisions.grant.route.vote`"),
+        (
+            "VOTE",
+            "cells.team={ members = 3, budget = { amount = 90000000, every = '1 year' } }",
+            "not all of that money is available",
+        ),
         ("VOTE", "cells.team={ members = 3, work = { arrivals = '1 per month', size = 9 } }", "`kind = \"grant\"`"),
     ] {
         let place = Place::new();

@@ -291,7 +291,7 @@ fn a_name_that_gives_a_column_two_meanings_is_refused() {
         ("sd", "the name `sd` would give the column `satisfaction_sd` two meanings"),
         ("LARGE", "the name `LARGE` would give the column `satisfaction_large` two meanings"),
         ("Top", "a group cannot be called `Top`"),
-        ("\"??\"", "expected a name with a letter or digit to call a column after, found `??`"),
+        ("\"??\"", "expected a name with a letter or digit for use in column names, found `??`"),
     ] {
         let text = COUNCIL.replace("people.Luxembourg", &format!("people.{name}"));
         let problems = Scenario::parse("names", &text).err().map(|problems| problems.render(false)).unwrap_or_default();

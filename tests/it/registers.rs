@@ -13,7 +13,7 @@ struct Club(Place);
 
 /// What `check` says, without what it finds of the vote: the few members of these clubs read little, and one often decides.
 fn of_the_register(said: &str) -> String {
-    said.split_inclusive("\n\n").filter(|part| !part.contains(" trial") && !part.contains("unless that is meant")).collect()
+    said.split_inclusive("\n\n").filter(|part| !part.contains(" pilot") && !part.contains("unless that is intended")).collect()
 }
 
 impl Club {
@@ -161,7 +161,7 @@ fn a_register_too_long_to_be_exact_is_rounded_with_a_word() {
     let power = club.0.folkmoot(&["power", "--file", "members.csv", "--quota", "> 50%"]);
     assert!(stderr(&power).contains("rounded down to multiples of 100000000, less than a millionth"), "{}", stderr(&power));
     let dust = Club::of("table = \"members.csv\"\ndecimals = 18", &format!("{table}Cy,7\n")).said(0);
-    assert!(dust.contains("who holds less counts for nothing"), "{dust}");
+    assert!(dust.contains("smaller holdings count as zero"), "{dust}");
 }
 
 #[test]
@@ -181,7 +181,7 @@ fn a_name_in_two_groups_is_warned_of_with_both_places() {
     let club =
         |name: &str| Club::of(&format!("{board}members = [{{ name = \"{name}\", tokens = 1 }}]"), "name,tokens\nAda,30\nBo,20\n");
     let said = club("bo").said(0);
-    assert!(said.contains("`bo` is a party of `board` and another of `holders`, at members.csv:3:1"), "{said}");
+    assert!(said.contains("`bo` is listed as a member of both `board` and `holders`, at members.csv:3:1"), "{said}");
     assert!(said.contains("club.toml:15:"), "{said}");
     assert_eq!(club("Cy").said(0), "");
 }
@@ -190,7 +190,7 @@ fn a_name_in_two_groups_is_warned_of_with_both_places() {
 fn what_many_rows_have_wrong_is_told_once() {
     let rows: String = (0..3_000).map(|n| format!("m{n},{n}.5\n")).collect();
     let said = Club::of("table = \"members.csv\"\ndecimals = 18", &format!("name,tokens\n{rows}")).said(2);
-    assert!(said.contains("smallest unit, found `0.5`, and the like in 2999 other rows"), "{said:.1000}");
+    assert!(said.contains("smallest unit, found `0.5`, and similarly in 2999 other rows"), "{said:.1000}");
     assert_eq!(said.matches("smallest unit, found `0.5`").count(), 1, "{said:.1000}");
 }
 
@@ -230,7 +230,7 @@ fn names_are_there_once_in_lists_and_tables() {
 
 #[test]
 fn weight_that_nobody_has_is_warned_of() {
-    let warning = "votes are weighed by tokens, and nobody in `assembly` has any: nothing can pass";
+    let warning = "votes are weighted by tokens, and nobody in `assembly` has any: nothing can pass";
     let none = Club::of("count = 5", "");
     assert!(none.said(0).contains(warning), "{}", none.said(0));
     assert!(Club::with("name,tokens\nAda,0\nBo,0\n").said(0).contains(warning));

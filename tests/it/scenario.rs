@@ -381,7 +381,7 @@ fn a_gap_between_limits_is_pointed_out() {
         assert_eq!(said(&route(top, floor, after)), "", "{top}, {floor}");
     }
     let large_only = small(rule, &format!("when = {{ cost_above = 5_000 }}\n{rule}"));
-    assert!(said(&large_only).contains("`operational` accepts what costs up to 5000 without a decision"));
+    assert!(said(&large_only).contains("`operational` accepts a proposal that costs up to 5000 without a decision"));
 }
 
 #[test]

@@ -14,13 +14,13 @@ use std::path::Path;
 #[derive(clap::Args)]
 #[group(multiple = false, conflicts_with_all = ["json", "markdown"])]
 pub struct AnnexArgs {
-    /// Print the diagram of the routes for Mermaid; `--out` draws it as SVG and PNG
+    /// Print a diagram of the routes in Mermaid format; `--out` draws it as SVG and PNG
     #[arg(long)]
     mermaid: bool,
-    /// Print every value that the author did not set, with its meaning and evidence
+    /// Print every default that the scenario relies on, with its meaning and evidence
     #[arg(long)]
     defaults: bool,
-    /// Print the model as configured, in the order of the ODD protocol, as Markdown
+    /// Print a Markdown description of the configured model, following the ODD protocol
     #[arg(long)]
     odd: bool,
 }
@@ -59,8 +59,8 @@ impl Annex {
 
     /// What stands below the articles.
     pub fn markdown(&self) -> String {
-        let note = "The diagram is an aid to reading; the articles bind.";
-        format!("\n## Annex. The way of a request\n\n{note}\n\n```mermaid\n{}```\n", mermaid(&self.routes))
+        let note = "The diagram is an aid to reading; only the articles are binding.";
+        format!("\n## Annex. The route of a request\n\n{note}\n\n```mermaid\n{}```\n", mermaid(&self.routes))
     }
 
     /// Adds its files and its picture to an answer, and has that print what was asked for.
@@ -85,7 +85,7 @@ impl Annex {
         }
         let picture = Picture {
             title: text::title(scenario),
-            question: "Which way does a request take?".to_owned(),
+            question: "Which route does a request take?".to_owned(),
             note: "Steps are numbered as in the text of the rules, which has them in full.".to_owned(),
             command: &self.command,
             drawn: Chart::Routes(&self.routes),

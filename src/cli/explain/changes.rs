@@ -7,7 +7,8 @@ use crate::story::constitution::{PowerShift, Redline, Shift, redlines, shifts};
 use crate::story::words::{decisions, list, number};
 use serde::Serialize;
 
-const POWER: &str = "Power is a group's share of the deciding voice over the whole way of a request (the Shapley-Shubik index), if everybody takes part.";
+const POWER: &str =
+    "Power is a group's share of the voting power across all stages (the Shapley-Shubik index), if everybody takes part.";
 const SCOPE: &str =
     "Only the rules are compared here, not how people behave or what an adversary does; `folkmoot compare` runs both.";
 
@@ -36,10 +37,10 @@ fn in_words(Synopsis { changes, shifts, .. }: &Synopsis) -> String {
         text += &format!("\n{}", hanging("", POWER));
     }
     if changes.is_empty() {
-        return text + "\nThe rules read the same, word for word.\n";
+        return text + "\nThe text of the rules is identical.\n";
     }
     if shifts.is_empty() {
-        text += "\nNo change shows in the best and worst times, or in who can carry and stop a request.\n";
+        text += "\nThe best and worst decision times are unchanged, and so is who can pass or block a request.\n";
     }
     text += "\nWhat changes in the text\n";
     for Redline { chapter, subject, removed, added } in changes {
@@ -57,7 +58,7 @@ fn in_words(Synopsis { changes, shifts, .. }: &Synopsis) -> String {
 fn consequences(shift: &Shift) -> String {
     let [old, new] = shift.kind.each_ref().map(|kind| decisions(kind));
     let kind = if old == new { old } else { format!("{old} (now {new})") };
-    let mut text = format!("\n{}", hanging("", &format!("What follows: {kind}, {}", shift.costs)));
+    let mut text = format!("\n{}", hanging("", &format!("Consequences: {kind}, {}", shift.costs)));
     let pairs = [shift.time.each_ref().map(|time| time.sentences.text()), shift.control.clone()];
     for (side, mark) in ["  Before: ", "  Now:    "].into_iter().enumerate() {
         let said: Vec<&str> = pairs.iter().filter(|[old, new]| old != new).map(|pair| pair[side].as_str()).collect();

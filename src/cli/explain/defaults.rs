@@ -21,7 +21,7 @@ pub fn summary(all: &[Stipulation]) -> String {
         // Later sentences say how it is written.
         let end = [". ", "? "].into_iter().filter_map(|stop| meaning.find(stop)).min();
         let gist = end.map_or(*meaning, |end| &meaning[..=end]);
-        let taken = if *warrant == Warrant::Assumption { "Assumed" } else { "Taken to be" };
+        let taken = if *warrant == Warrant::Assumption { "Assumed" } else { "Default" };
         let values = Stipulation::values(alike, all).replace(['`', '"'], "").replace('_', " ").replace('%', " %");
         let option = alike[0].term.options.iter().find(|option| option.name.replace('_', " ") == values);
         let values = option.map_or(values, |option| option.meaning.trim_end_matches('.').to_owned());
@@ -31,16 +31,16 @@ pub fn summary(all: &[Stipulation]) -> String {
     let rest =
         format!("{} assumed without any source{}.", count(others.len(), "more is", "more are"), behind(", under ", &tables));
     let rest =
-        hanging("  ", &format!("{rest} `--defaults` explains each, and `folkmoot sensitivity` says which of them matter."));
-    format!("\nWhat the author did not set\n{}{rest}", told.iter().map(line).collect::<String>())
+        hanging("  ", &format!("{rest} `--defaults` explains each, and `folkmoot sensitivity` shows which of them matter."));
+    format!("\nDefaults that the scenario relies on\n{}{rest}", told.iter().map(line).collect::<String>())
 }
 
 /// Every one of them, by what it rests on.
 pub fn in_full(all: &[Stipulation]) -> String {
     let headings = [
-        (Warrant::Assumption, "Not set by the author, and assumed: no source measures these"),
-        (Warrant::Literature, "Not set by the author, and taken from published figures"),
-        (Warrant::Convention, "Not set by the author, and so by convention"),
+        (Warrant::Assumption, "Defaults that are assumptions: no source measures these"),
+        (Warrant::Literature, "Defaults taken from published figures"),
+        (Warrant::Convention, "Defaults set by convention"),
     ];
     let entry = |alike: &Vec<&Stipulation>| {
         let Stipulation { meaning, evidence, .. } = alike[0];

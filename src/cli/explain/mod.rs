@@ -20,20 +20,20 @@ Examples:
   folkmoot new partnership
   folkmoot new board_approval
   folkmoot explain partnership.toml                         the rules, their timing, who decides
-  folkmoot explain partnership.toml board_approval.toml     what changes, who gains and who loses
+  folkmoot explain partnership.toml board_approval.toml     what changes, and who gains or loses power
   folkmoot explain partnership.toml --markdown > rules.md   numbered articles to adopt
-  folkmoot explain partnership.toml --odd > model.md        the model, described for a journal
-  folkmoot explain partnership.toml --out rules             all of it in a folder";
+  folkmoot explain partnership.toml --odd > model.md        a model description (ODD protocol)
+  folkmoot explain partnership.toml --out rules             write all of these to a folder";
 
-/// Read a rule set back in plain words, or say what another one changes
+/// Describe a rule set in plain English, or list the differences between two
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Args {
     /// The scenario file
     scenario: PathBuf,
-    /// Another one: say what changes from the first to this
+    /// A second scenario file: list what changes from the first to the second
     other: Option<PathBuf>,
-    /// Change the scenario at a dotted path, of two the second; may be given more than once
+    /// Override the scenario key at a dotted path (in the second scenario, if there are two); may be repeated
     #[arg(long = "set", value_name = "PATH=VALUE", value_parser = edit)]
     sets: Vec<Edit>,
     /// Print numbered articles that an organisation can adopt
@@ -44,7 +44,8 @@ pub struct Args {
     /// Also write the texts and the diagram into this folder
     #[arg(long, value_name = "DIR")]
     out: Option<PathBuf>,
-    /// Print one JSON object: {name, chapters, prospects, annex}, of two {before, after, changes, shifts}, or {error: {place, found, expected, hint}}
+    /// Print one JSON object: {name, chapters, prospects, annex}, or for two scenarios {before, after, changes, shifts},
+    /// or {error: {place, found, expected, hint}}
     #[arg(long)]
     pub json: bool,
 }
@@ -62,11 +63,11 @@ struct Explanation<'s> {
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     if let Some(folder) = args.out.as_ref().filter(|folder| folder.join(MANIFEST).exists()) {
         let found = format!("the results in `{}`", folder.display());
-        return Err(Failure::wrong("--out", &found, "a folder for the texts alone", "name another folder"));
+        return Err(Failure::wrong("--out", &found, "a folder without simulation results", "name another folder"));
     }
     if let Some(option) = args.markdown.then_some("--markdown").or(args.annex.option()).filter(|_| args.other.is_some()) {
         let hint =
-            format!("`{option}` describes one rule set: name one file, or leave it out to see what changes between the two");
+            format!("`{option}` describes one rule set: give one file, or omit the option to see what changes between the two");
         return Err(Failure::wrong(option, "two", "one scenario", &hint));
     }
     let path = args.other.as_ref().unwrap_or(&args.scenario);

@@ -7,7 +7,8 @@ use crate::story::constitution::Chapter;
 use crate::text::{capital, visible, width};
 use folkmoot_model::markdown::literal;
 
-const PREMISE: &str = "\"Power\" supposes that everybody takes part. Where some stay away, fewer may carry or stop a request.";
+const PREMISE: &str =
+    "\"Power\" assumes that everybody takes part. If some are absent, fewer may be able to pass or block a request.";
 
 /// Every chapter, and after each kind of decision what follows from its rules.
 pub fn plain(scenario: &Scenario, explanation: &Explanation) -> String {
@@ -30,7 +31,7 @@ pub fn plain(scenario: &Scenario, explanation: &Explanation) -> String {
 
 /// The law alone, in numbered articles. A paragraph is one line, for whatever sets it.
 pub fn markdown(scenario: &Scenario, chapters: &[Chapter]) -> String {
-    let mut text = format!("# Rules of decision: {}\n", literal(&title(scenario)));
+    let mut text = format!("# Decision rules: {}\n", literal(&title(scenario)));
     for (number, chapter) in (1..).zip(chapters) {
         text += &format!("\n## Article {number}. {}\n", literal(&chapter.title));
         if !chapter.preamble.0.is_empty() {

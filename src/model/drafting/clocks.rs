@@ -17,18 +17,19 @@ pub fn cut_short(venue: &Venue) -> Option<Defect> {
     let (stage, (limit, key, path)) = (venue.stage(), venue.deadline()?);
     let (name, has) = (&stage.name, venue.length(limit));
     if let Some(own) = stage.mechanism.wakes().filter(|own| *own > limit).map(|own| venue.length(own)) {
-        let message = format!("`{name}` lapses after {has}, before its own time of {own} is over");
-        return Some(Defect::new(Flaw::ShortWindow, path, message, format!("write `{key} = \"{own}\"`, or take it out")));
+        let message = format!("`{name}` lapses after {has}, before its own period of {own} has ended");
+        return Some(Defect::new(Flaw::ShortWindow, path, message, format!("write `{key} = \"{own}\"`, or remove the key")));
     }
     let judging =
         stage.judging.zip(stage.lapses_after).filter(|(takes, patience)| takes > patience && stage.judge != Judge::Nobody);
     if let Some((takes, patience)) = judging.map(|(takes, patience)| (venue.length(takes), venue.length(patience))) {
         let message = format!("`{name}` lapses after {patience}, before any objection is judged: that takes {takes}");
-        return Some(Defect::new(Flaw::ShortWindow, venue.path("lapses_after"), message, "take it out, or shorten `judging`"));
+        return Some(Defect::new(Flaw::ShortWindow, venue.path("lapses_after"), message, "remove the key, or shorten `judging`"));
     }
     let body = venue.body().filter(|_| stage.at_meeting)?;
     let every = venue.length(body.meets.as_ref().filter(|meets| meets.every > limit)?.every);
-    let message = format!("`{}` meets every {every}: what comes more than {has} before that is never heard", body.name);
+    let message =
+        format!("`{}` meets every {every}: a proposal that arrives more than {has} before a meeting is never heard", body.name);
     Some(Defect::new(Flaw::ShortWindow, path, message, format!("write `{key} = \"{every}\"`, or meet more often")))
 }
 
@@ -42,7 +43,7 @@ pub fn outlasting(venue: &Venue) -> Option<Defect> {
         None => venue.deadline().filter(|_| stage.on_pass != Next::Reject).map(|(wait, _, path)| (wait, path))?,
     };
     let message = format!(
-        "nothing gets past `{}` before {} are over, and a run lasts {}",
+        "no proposal can pass `{}` in less than {}, and a run lasts {}",
         stage.name,
         venue.length(wait),
         venue.length(horizon)
@@ -87,8 +88,12 @@ pub fn lone_attender(world: &World, venue: &Venue) -> Option<Defect> {
         return None;
     }
     let chance = attendance(world, venue.body_id()?, meets).get(1).copied().filter(|chance| *chance >= RARE)?;
-    let message = format!("one member of `{}` sits alone at {} of its meetings, and decides for all", body.name, percent(chance));
-    let hint = format!("unless that is meant, write `quorum = \"2/{}\"`", seats.len());
+    let message = format!(
+        "one member of `{}` is the only one present at {} of its meetings, and decides for all",
+        body.name,
+        percent(chance)
+    );
+    let hint = format!("unless that is intended, write `quorum = \"2/{}\"`", seats.len());
     Some(Defect::new(Flaw::DecisiveSeat, meets_path(body, "attendance"), message, hint))
 }
 
@@ -104,8 +109,8 @@ pub fn void_meetings(world: &World) -> Vec<Defect> {
         let (name, path, chance) = (&body.name, meets_path(body, "quorum"), present[needed as usize..].iter().sum::<f64>());
         if chance >= RARE {
             return (needed == seats && seats > 2 && quorum.num < quorum.den).then(|| {
-                let message = format!("`{quorum}` asks for all {seats} members of `{name}`: one who stays away stops a meeting");
-                let hint = format!("write `quorum = \"{}/{seats}\"`, or `\"100%\"` if that is meant", seats - 1);
+                let message = format!("`{quorum}` requires all {seats} members of `{name}`: a single absence prevents a meeting");
+                let hint = format!("write `quorum = \"{}/{seats}\"`, or `\"100%\"` if that is intended", seats - 1);
                 Defect::new(Flaw::RoundedThreshold, path, message, hint)
             });
         }
@@ -116,7 +121,7 @@ pub fn void_meetings(world: &World) -> Vec<Defect> {
         let usual = share_below(Ratio { num: fewer.take_while(|sum| *sum <= RARE).count() as u64, den: seats });
         let chance = percent(chance.max(NEGLIGIBLE));
         let message =
-            format!("a meeting of `{name}` needs {needed} of {seats} members: the probability that they come is {chance}");
+            format!("a meeting of `{name}` needs {needed} of {seats} members: the probability that enough attend is {chance}");
         let hint = format!("write `quorum = {usual}`, which nine meetings in ten reach");
         Some(Defect::new(Flaw::UnmetQuorum, path, message, hint))
     };

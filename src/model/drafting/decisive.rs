@@ -132,9 +132,9 @@ impl<'s> DecisiveSeat<'s> {
             Some(share) => format!("`{}`, with {share} of the votes,", group.name_of(group.place_of(party))),
         };
         let message = match self.feat {
-            Feat::Pass => format!("{who} passes anything in `{stage}` against all others"),
-            Feat::Stop => format!("{who} stops anything in `{stage}` against all others"),
-            Feat::Boycott => format!("{who} stops anything in `{stage}` by staying away"),
+            Feat::Pass => format!("{who} can pass any proposal in `{stage}` against all others"),
+            Feat::Stop => format!("{who} can block any proposal in `{stage}` against all others"),
+            Feat::Boycott => format!("{who} can block any proposal in `{stage}` by not taking part"),
             Feat::Outweigh => format!("{who} outweighs all others together in `{stage}`"),
         };
         let helps = |(key, value): &&(&str, &str)| {
@@ -144,8 +144,10 @@ impl<'s> DecisiveSeat<'s> {
             })
         };
         let mend = mends.iter().find(helps).map(|(key, value)| format!("write `{key} = {value}` in this rule"));
-        let hint =
-            format!("unless that is meant, {}", mend.as_deref().unwrap_or("share the votes more evenly, or move the threshold"));
+        let hint = format!(
+            "unless that is intended, {}",
+            mend.as_deref().unwrap_or("distribute the votes more evenly, or change the threshold")
+        );
         Defect::new(Flaw::DecisiveSeat, venue.rule_path("weight"), message, hint)
     }
 }

@@ -26,25 +26,30 @@ pub fn runway(scenario: &Scenario, trial: &Observations) -> Option<Defect> {
     if months > 0.0 && months < horizon && (n_dry >= RARE * n_runs || is_stuck) {
         let missing = (-spare).ceil() as u64;
         let missing = missing.saturating_add(1).checked_next_multiple_of(10_u64.pow(missing.max(10).ilog10() - 1))?;
-        let message = format!("if all were approved, the money would last {months:.1} months, and a run lasts {horizon:.1}");
-        let hint = format!("have {missing} more paid in by then, or expect accepted work to go unfunded");
+        let message =
+            format!("if every proposal were approved, the money would last {months:.1} months (a run lasts {horizon:.1})");
+        let hint = format!("increase the money paid in during the run by {missing}, or expect accepted work to go unfunded");
         return Some(Defect::new(Flaw::ShortRunway, format!("{table}.pledge"), message, hint));
     }
     let first = dry.get(dry.len() / 2).filter(|_| n_dry >= (1.0 - RARE) * n_runs)?;
     let months = scenario.clock.days(Ticks(first.0)) / MONTH_DAYS;
     let message =
-        format!("accepted work finds no money in {n_dry} of {n_runs} trial runs, after about {months:.1} of {horizon:.1} months");
+        format!("accepted work goes unfunded in {n_dry} of {n_runs} pilot runs, after about {months:.1} of {horizon:.1} months");
     let budgets = scenario.cells.iter().filter_map(|cell| Some((cell.budget?.amount, &cell.name)));
     let set_aside: f64 = budgets.clone().map(|(amount, _)| amount.major()).sum();
     if let Some((_, cell)) = budgets.max().filter(|_| set_aside > spare) {
         let hint = format!(
-            "lower it, or let the team decide alone: budgets set {set_aside} aside, which pays for nothing that another body has a say in"
+            "lower it, or let the cell decide alone: budgets reserve {set_aside}, which cannot fund work that \
+                another body has a say in"
         );
         return Some(Defect::new(Flaw::ShortRunway, format!("cells.{cell}.budget.amount"), message, hint));
     }
     let (key, hint) = match funder.tranches {
-        Some(_) => ("tranches", "have it paid in sooner: with `count = 1` all of it is there at the start"),
-        None => ("pledge", "raise a `pledge`: what lies in budgets, or leaves with a member, pays for no other work"),
+        Some(_) => ("tranches", "have the money paid in sooner: with `count = 1` all of it is available at the start"),
+        None => (
+            "pledge",
+            "raise a `pledge`: money that is reserved in budgets, or refunded to a leaving member, cannot fund other work",
+        ),
     };
     Some(Defect::new(Flaw::ShortRunway, format!("{table}.{key}"), message, hint))
 }

@@ -21,8 +21,8 @@ pub fn warnings(scenario: &Scenario, trial: &Observations, document: &Document) 
 fn busy_cells(scenario: &Scenario, document: &Document) -> Vec<Problem> {
     let busy = scenario.cells.iter().zip(scenario.outlook().loads).filter(|(_, load)| *load > BUSY);
     let warning = |name: &str, load| {
-        let message = format!("cell `{name}` is asked for {} of what it can do, and its queue will grow", percent(load));
-        let hint = "give it more `members` or smaller `work`, or expect waiting to decide the result";
+        let message = format!("cell `{name}` is loaded to {} of its capacity, so its queue will grow", percent(load));
+        let hint = "give it more `members` or smaller `work`, or expect delays to dominate the results";
         document.at(&format!("cells.{name}.work"), message).hint(hint).warning()
     };
     busy.map(|(cell, load)| warning(&cell.name, load)).collect()
@@ -40,7 +40,7 @@ fn full_agenda(scenario: &Scenario, id: BodyId, trial: &Observations, document: 
     // Two standard errors: chance alone brings some more in a few runs.
     (n_items - 2.0 * math::sqrt(n_items) > f64::from(slots) * n_meetings).then(|| {
         let each = n_items / n_meetings;
-        let message = format!("about {each:.1} proposals come for each meeting of `{}`, which deals with {slots}", body.name);
+        let message = format!("about {each:.1} proposals arrive per meeting of `{}`, which handles {slots}", body.name);
         let hint = format!("write `slots = {}`, meet more often, or expect many to stay undecided", (each / BUSY).ceil());
         document.at(&meets_path(body, "slots"), message).hint(hint).warning()
     })
@@ -49,9 +49,8 @@ fn full_agenda(scenario: &Scenario, id: BodyId, trial: &Observations, document: 
 fn full_stage(venue: &Venue, &StageSample { n_opened, n_queued, .. }: &StageSample, document: &Document) -> Option<Problem> {
     let (stage, n_sent) = (venue.stage(), n_opened + n_queued);
     (n_queued >= FEWEST && 5 * n_queued >= n_sent).then(|| {
-        let message =
-            format!("{n_queued} of {n_sent} trial proposals still wait for their turn in `{}` when the run ends", stage.name);
+        let message = format!("{n_queued} of {n_sent} proposals are still queued for `{}` when the pilot runs end", stage.name);
         let key = if stage.one_per.is_some() { "one_per" } else { "at_a_time" };
-        document.at(&venue.path(key), message).hint("let more in, or expect many to stay undecided").warning()
+        document.at(&venue.path(key), message).hint("admit more proposals, or expect many to stay undecided").warning()
     })
 }

@@ -77,8 +77,8 @@ fn idle_limit(Stage { name, guard, .. }: &Stage, costs: &[CostBand]) -> Option<D
     let exceeds = |band: &CostBand| {
         band.above < guard.cost_above || guard.cost_at_most.is_some_and(|top| band.at_most.is_none_or(|most| most > top))
     };
-    let message = format!("this limit keeps nothing out: what is escalated comes to `{name}` whatever it costs");
-    let hint = "take `when` out here; to escalate only some costs, divide the stage that leads here by `when`";
+    let message = format!("this limit has no effect: an escalated proposal reaches `{name}` whatever it costs");
+    let hint = "remove `when` here; to escalate only some costs, use `when` to split the stage that escalates";
     (guard.only_escalated && costs.iter().any(exceeds)).then(|| Defect::new(Flaw::GapOrOverlap, "when", message, hint))
 }
 
@@ -97,9 +97,9 @@ fn idle_no(route: &Route, id: StageId, costs: &[CostBand]) -> Option<Defect> {
         });
         no == Step::Passed || takes_objections && no == yes
     };
-    let what = if takes_objections { "objections stop" } else { "a no stops" };
-    let message = format!("{what} nothing in `{}`: what is blocked goes on like what has passed", stage.name);
-    let hint = "unless it is only to advise or delay, write `on_block = \"reject\"`";
+    let what = if takes_objections { "objections stop" } else { "a no vote stops" };
+    let message = format!("{what} nothing in `{}`: a blocked proposal continues as if it had passed", stage.name);
+    let hint = "unless the stage is only meant to advise or delay, write `on_block = \"reject\"`";
     (!costs.is_empty() && costs.iter().all(is_idle)).then(|| Defect::new(Flaw::FutileObjections, "on_block", message, hint))
 }
 
@@ -125,10 +125,10 @@ fn cut_off(Kind { route, .. }: &Kind, at: usize) -> Defect {
     let before = route[..at].iter().rfind(|other| other.on_pass != Next::Continue).filter(|_| !stage.guard.only_escalated);
     let (why, hint) = match before {
         Some(Stage { name, .. }) => {
-            (format!("what passes `{name}` does not go on to it"), format!("write `on_pass = \"continue\"` in `{name}`"))
+            (format!("proposals that pass `{name}` do not continue to it"), format!("write `on_pass = \"continue\"` in `{name}`"))
         }
         None => (
-            route.iter().find_map(in_vain).unwrap_or_else(|| "nothing comes to the stages that lead to it".to_owned()),
+            route.iter().find_map(in_vain).unwrap_or_else(|| "no proposal reaches the stages that lead to it".to_owned()),
             format!("add `on_block = {{ escalate = \"{name}\" }}` to a stage that can block"),
         ),
     };
@@ -154,11 +154,15 @@ fn out_of_range(stage: &Stage, costs: &[CostBand], sources: &[&Source]) -> Optio
         (None, None) => return None,
         (_, Some(top)) if up_to(top) < 0.5 => format!("write `cost_at_most = {median}`"),
         _ => format!(
-            "keep the stage if it guards against a large theft; if it is for the dearest tenth of honest work, write `cost_above = {}`",
+            "keep the stage if it guards against a large theft; if it is meant for the most expensive 10 % of \
+                honest work, write `cost_above = {}`",
             quantile(0.9).saturating_sub(1)
         ),
     };
-    let message = format!("nothing comes to stage `{}`: not one honest idea in a thousand costs what it is for", stage.name);
-    let hint = format!("a usual one costs {median}: {mend} and move the limit that meets it");
+    let message = format!(
+        "stage `{}` is almost never reached: fewer than 1 in 1000 honest proposals fall within its cost limits",
+        stage.name
+    );
+    let hint = format!("the median proposal costs {median}: {mend} and adjust the adjacent stage's limit to match");
     Some(Defect::new(Flaw::UnreachableStage, "when", message, hint))
 }

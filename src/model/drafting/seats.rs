@@ -31,8 +31,8 @@ pub fn defects(world: &World, venue: &Venue) -> Vec<Defect> {
     if let Mechanism::Dispute(rule) = &stage.mechanism
         && scenario.groups.iter().zip(&proposes).all(|(group, proposes)| !proposes || group.purse < rule.bond)
     {
-        let message = format!("nobody who proposes can put up the bond of {}, so that everything lapses", rule.bond.major());
-        found.push(Defect::new(Flaw::UnheldWeight, venue.rule_path("bond"), message, "give those who propose a larger `purse`"));
+        let message = format!("no proposer can afford the bond of {}, so every proposal lapses", rule.bond.major());
+        found.push(Defect::new(Flaw::UnheldWeight, venue.rule_path("bond"), message, "give the proposers a larger `purse`"));
     }
     let proposer = seats.iter().rposition(|(group, ..)| proposes[body.groups[*group].idx()]);
     if let Some(proposer) = proposer.filter(|_| stage.recuses_proposer && n_seats == seats.len()) {
@@ -67,16 +67,16 @@ fn recusal(venue: &Venue, body: &Body, seats: &[SeatHolder]) -> Vec<Defect> {
         let flaw = if venue.takes_objections() { Flaw::FutileObjections } else { Flaw::UnmetQuorum };
         let message = format!("`{}` has one seat: when its holder proposes, nobody is left to decide", body.name);
         let has_deputy = matches!(venue.stage().on_lapse, Next::Escalate(_));
-        let hint = "take `recuse` out, or let another body decide";
+        let hint = "remove `recuse`, or let another body decide";
         return Vec::from_iter((!has_deputy).then(|| Defect::new(flaw, venue.path("recuse"), message, hint)));
     }
     let recused = |defect: Defect| {
         let message = match defect.is_fatal {
-            true => format!("nothing can pass that a member of `{}` proposes: too few are left to approve", body.name),
+            true => format!("no proposal by a member of `{}` can pass: too few members are left to approve it", body.name),
             false => format!("without the proposer, {}", defect.message),
         };
-        let hint = if defect.hint.is_empty() { format!("ask for at most {}", seats.len()) } else { defect.hint };
-        Defect::new(defect.flaw, defect.path, message, format!("{hint}, or take `recuse` out"))
+        let hint = if defect.hint.is_empty() { format!("require at most {}", seats.len()) } else { defect.hint };
+        Defect::new(defect.flaw, defect.path, message, format!("{hint}, or remove `recuse`"))
     };
     never(venue, body, seats).into_iter().map(recused).collect()
 }
@@ -89,14 +89,21 @@ fn unheard(world: &World, venue: &Venue, body: &Body, seats: &[SeatHolder]) -> O
     let blocks = |bond| venue.verdict(seats, |party| Some(purse(party) < bond)) == Verdict::Block;
     let poorest = seats.iter().map(|(_, party, _)| purse(*party)).min()?;
     let (path, message, hint) = if let Some(appeal) = idle_appeal(venue) {
-        let message =
-            format!("objections stop nothing: they lead to `{}`, and what is refused there goes on", appeal.stage().name);
+        let message = format!(
+            "objections stop nothing: they lead to `{}`, and a proposal blocked there still continues",
+            appeal.stage().name
+        );
         (appeal.path("on_block"), message, "write `on_block = \"reject\"`".to_owned())
     } else if rule.grounds().is_some_and(<[_]>::is_empty) {
-        let message = "no ground counts, so that every objection is struck".to_owned();
-        (venue.rule_path("grounds"), message, "name some, as in `grounds = [\"self_dealing\", \"over_budget\"]`".to_owned())
+        let message = "no ground for objection is allowed, so every objection is dismissed".to_owned();
+        (
+            venue.rule_path("grounds"),
+            message,
+            "list some grounds, as in `grounds = [\"self_dealing\", \"over_budget\"]`".to_owned(),
+        )
     } else if body.drawn.is_none() && blocks(poorest) && !blocks(rule.bond()) {
-        let message = format!("those in `{}` who can pay the bond of {} are too few to block", body.name, rule.bond().major());
+        let message =
+            format!("too few members of `{}` can afford the bond of {} to block a proposal", body.name, rule.bond().major());
         (venue.rule_path("bond"), message, format!("write `bond = {}`, or give more of them a `purse`", poorest.major()))
     } else {
         return None;
@@ -131,8 +138,13 @@ fn empty_house(venue: &Venue, body: &Body, seats: &[SeatHolder]) -> Option<Defec
     let house = seats.chunk_by(|one, next| one.0 == next.0).find(|house| matters(house) && is_weightless(house))?;
     let name = &venue.scenario.groups[body.groups[house[0].0].idx()].name;
     let has = if has_part(house[0].0) { "counts as a group" } else { "has most of the seats" };
-    let message = format!("`{name}` {has}, but holds nothing of what votes are weighed by");
-    Some(Defect::new(Flaw::UnheldWeight, venue.rule_path("weight"), message, "give it some, or write `weight = \"per_seat\"`"))
+    let message = format!("`{name}` {has}, but holds no voting weight");
+    Some(Defect::new(
+        Flaw::UnheldWeight,
+        venue.rule_path("weight"),
+        message,
+        "give the group voting weight, or write `weight = \"per_seat\"`",
+    ))
 }
 
 /// Holdings that the right to propose, or a protest, asks for in vain.
@@ -141,7 +153,7 @@ pub fn unheld(world: &World) -> Vec<Defect> {
     let mut found = Vec::new();
     let most = parties.tokens().iter().copied().max().unwrap_or_default();
     for kind in scenario.kinds.iter().filter(|kind| kind.admission.holding.is_some_and(|least| least > most)) {
-        let message = format!("nobody holds the tokens that it takes to bring `{}`", kind.name);
+        let message = format!("nobody holds enough tokens to propose `{}`", kind.name);
         let hint =
             format!("write `holding = {}` or less, or give a group more `tokens`", (most.0 as f64 / scenario.per_token).floor());
         found.push(Defect::new(Flaw::UnheldWeight, format!("decisions.{}.holding", kind.name), message, hint));
@@ -154,12 +166,12 @@ pub fn unheld(world: &World) -> Vec<Defect> {
         Some(Measure::Seat) | None => true,
     };
     if !world.seats().members(protest.body).any(holds) {
-        let message = format!("nobody in `{}` holds what a protest is weighed by", scenario.bodies[protest.body.idx()].name);
+        let message = format!("nobody in `{}` holds any weight in a protest", scenario.bodies[protest.body.idx()].name);
         found.push(Defect::new(
             Flaw::UnheldWeight,
             "protest.weight",
             message,
-            "give them some, or write `weight = \"per_seat\"`",
+            "give the members weight, or write `weight = \"per_seat\"`",
         ));
     }
     found

@@ -20,7 +20,7 @@ const BEARABLE: f64 = 0.4;
 const WINDOWS: [u64; 6] = [3, 7, 14, 30, 60, 90];
 
 /// Said of decisions that a [`rehearsal`] has brought about.
-const SENT: &str = " (proposals were sent there to try it)";
+const SENT: &str = " (tested with extra proposals)";
 
 /// What the runs show, but for what follows from a fault of the same stage that is `known`; and the stages that could not be tried.
 pub fn defects(scenario: &Scenario, trial: &Observations, pilot: &mut Pilot, known: &[Defect]) -> (Vec<Defect>, Vec<String>) {
@@ -63,9 +63,9 @@ pub fn defects(scenario: &Scenario, trial: &Observations, pilot: &mut Pilot, kno
 
 fn weightless(venue: &Venue, body: &Body, sample: &StageSample) -> Option<Defect> {
     let rule = &venue.stage().mechanism;
-    let message = format!("no seat of `{}` weighs anything in the trial runs", body.name);
+    let message = format!("no seat of `{}` has any voting weight in the pilot runs", body.name);
     let is_capped = rule.weighting().cap.is_some_and(|cap| cap.num == 0);
-    let hint = if is_capped { "take `cap` out" } else { "give them what is counted, or write `weight = \"per_seat\"`" };
+    let hint = if is_capped { "remove `cap`" } else { "give the members voting weight, or write `weight = \"per_seat\"`" };
     (sample.n_opened > 0 && !sample.has_weight && (rule.counts_weight() || rule.is_joint()))
         .then(|| Defect::new(Flaw::UnheldWeight, venue.rule_path("weight"), message, hint))
 }
@@ -81,7 +81,7 @@ fn endless(venue: &Venue, sample: &StageSample, trial: &Observations) -> Option<
     let is_stuck = n_opened >= FEWEST && 2 * n_ended < n_opened && f64::from(n_passed) < RARE * f64::from(n_opened);
     (waits && is_stuck && !trial.dry.is_empty()).then(|| {
         let message = format!(
-            "{} of {n_opened} trial proposals still wait for enough answers in `{}` when the run ends",
+            "{} of {n_opened} proposals are still waiting for enough responses in `{}` when the pilot runs end",
             n_opened - n_ended,
             stage.name
         );
@@ -89,7 +89,7 @@ fn endless(venue: &Venue, sample: &StageSample, trial: &Observations) -> Option<
             Flaw::UnmetQuorum,
             venue.path(rule.key()),
             message,
-            "ask for fewer answers, or ask people with more `attention`",
+            "require fewer responses, or use members with more `attention`",
         )
     })
 }
@@ -113,22 +113,25 @@ fn quorum(venue: &Venue, sample: &StageSample, hurdles: &[QuorumCheck]) -> Optio
         0 => format!("below {}", percent(wilson(0, n, 0.95)?.high.max(0.001))),
         _ => format!("of about {}", percent(met as f64 / n as f64)),
     };
-    let message = format!("enough {does} in {met} of {n} trial votes of `{}`: a probability {chance}", venue.stage().name);
+    let message =
+        format!("enough members {does} in {met} of {n} pilot votes in `{}`: a probability {chance}", venue.stage().name);
     let mean = percent(had.iter().map(|had| had.value()).sum::<f64>() / n as f64);
     // What four votes in five reach, or else half of them.
     let usual = lowered(if had[n / 5].num > 0 { had[n / 5] } else { had[n / 2] });
     let sequel = match venue.stage().on_lapse {
         Next::Escalate(id) if key == "quorum" => {
             format!(
-                "what misses it goes on to `{}`, so this first call only takes time; unless that is meant, ",
+                "a proposal that misses the quorum goes to `{}`, so this first vote only adds delay; unless that is intended, ",
                 Venue { id, ..*venue }.stage().name
             )
         }
-        Next::Continue if key == "quorum" => "what misses it goes on as if it had passed; unless that is meant, ".to_owned(),
+        Next::Continue if key == "quorum" => {
+            "a proposal that misses the quorum continues as if it had passed; unless that is intended, ".to_owned()
+        }
         Next::Escalate(_) | Next::Continue | Next::Reject | Next::Revise { .. } => String::new(),
     };
     let hint = format!("{sequel}write `{key} = {usual}`: on average {mean} of the votes {does}");
-    let assumption = "; but `turnout` assumes that a second call brings nobody new: if it would, say `attention` instead";
+    let assumption = "; but `turnout` assumes that a second vote attracts no new voters: if it would, set `attention` instead";
     let hint = if calls_the_same_again(venue) { hint + assumption } else { hint };
     Some(Defect::new(Flaw::UnmetQuorum, venue.rule_path(key), message, hint))
 }
@@ -153,28 +156,28 @@ fn window(
     let (scenario, stage, name) = (venue.scenario, venue.stage(), &body.name);
     let most = if venue.is_veto() { MOSTLY_IN_SILENCE } else { MOSTLY };
     let share = Some(unread(sample)).filter(|share| *share > most)?;
-    let cases = format!("in {} of {} trials", sample.n_unread, sample.n_ended);
+    let cases = format!("in {} of {} pilot decisions", sample.n_unread, sample.n_ended);
     // Where the file says how many take part, more time brings no more of them.
     let has_clock = stage.mechanism.clock().is_some_and(|clock| clock.0 > 0);
     let is_given = stage.at_meeting || has_clock && body.groups.iter().all(|id| scenario.groups[id.idx()].turnout.is_some());
     let deadline = venue.deadline().filter(|_| !is_given);
     let longer = deadline.as_ref().and_then(|(limit, _, path)| long_enough(venue, *limit, path, try_under));
     if longer.is_none() && venue.takes_objections() && share > 1.0 - RARE && 2 * sample.n_passed > sample.n_ended {
-        let message = format!("too few of `{name}` take part to block, even if all of them object, {cases}");
-        let hint = "ask for fewer objections, or let a body object whose members take part";
+        let message = format!("too few members of `{name}` take part to block a proposal, even if all of them object, {cases}");
+        let hint = "require fewer objections, or give the right to object to a more active body";
         return Some(Defect::new(Flaw::FutileObjections, venue.path(stage.mechanism.key()), message, hint));
     }
     let (limit, key, path) = deadline?;
     let (few, or) = match stage.mechanism.asks() {
         _ if venue.is_veto() => {
-            (format!("too few of `{name}` have read a proposal to block it"), ", or ask for fewer objections")
+            (format!("too few members of `{name}` have read a proposal to block it"), ", or require fewer objections")
         }
-        Asks::Consent => (format!("too few of `{name}` have answered for consent"), ""),
+        Asks::Consent => (format!("too few members of `{name}` have responded to reach consent"), ""),
         _ => (format!("hardly anybody in `{name}` has read a proposal"), ""),
     };
     let hint = match longer {
-        Some(longer) => format!("write `{key} = \"{longer}\"`, which is enough in most trials{or}"),
-        None => format!("bring less before them, or ask people with more `attention`{or}"),
+        Some(longer) => format!("write `{key} = \"{longer}\"`, which is enough in most pilot decisions{or}"),
+        None => format!("send them fewer proposals, or use members with more `attention`{or}"),
     };
     Some(Defect::new(Flaw::ShortWindow, path, format!("after {} {few}, {cases}", venue.length(limit)), hint))
 }

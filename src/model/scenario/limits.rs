@@ -68,8 +68,12 @@ impl Kind {
             };
             let at = *stages.iter().find(takes_over).filter(|_| stages.contains(&idx))?;
             let (upper, costs) = (&route[at].name, costs(route[at].guard.cost_above, top));
-            let message = format!("limits overlap: what costs {costs} needs both `{}` and `{upper}`", lower.name);
-            let hint = format!("if one is enough, write `cost_above = {}` here, or let `{}` end sooner", top.major(), lower.name);
+            let message = format!("limits overlap: a proposal that costs {costs} needs both `{}` and `{upper}`", lower.name);
+            let hint = format!(
+                "if one is enough, write `cost_above = {}` here, or lower the upper limit of `{}`",
+                top.major(),
+                lower.name
+            );
             Some(Defect::new(Flaw::GapOrOverlap, format!("decisions.{}.route.{at}.when", self.name), message, hint))
         };
         route.iter().enumerate().filter_map(overlap).collect()
@@ -82,16 +86,16 @@ fn gap(Kind { name, route, .. }: &Kind, above: Option<Money>, up_to: Money, is_u
     let place = route.iter().position(borders).unwrap_or_default();
     let costs = costs(above, up_to);
     let message = match is_undecided {
-        true => format!("`{name}` accepts what costs {costs} without a decision"),
-        false if up_to == NO_LIMIT => format!("what costs {costs} passes fewer stages than what costs just less"),
-        false => format!("what costs {costs} passes fewer stages than what costs less, or more"),
+        true => format!("`{name}` accepts a proposal that costs {costs} without a decision"),
+        false if up_to == NO_LIMIT => format!("a proposal that costs {costs} passes fewer stages than a slightly cheaper one"),
+        false => format!("a proposal that costs {costs} passes fewer stages than a cheaper or a more expensive one"),
     };
     let mend = match (above, up_to) {
-        (None, _) => "take `cost_above` out".to_owned(),
-        (_, NO_LIMIT) => "take `cost_at_most` out".to_owned(),
+        (None, _) => "remove `cost_above`".to_owned(),
+        (_, NO_LIMIT) => "remove `cost_at_most`".to_owned(),
         _ => format!("write `cost_at_most = {}`", up_to.major()),
     };
-    let hint = format!("{mend}, or add a stage for it: `timelock = {{ delay = \"0 days\" }}` if nobody need decide");
+    let hint = format!("{mend}, or add a stage for it: `timelock = {{ delay = \"0 days\" }}` if no decision is needed");
     Defect::new(Flaw::GapOrOverlap, format!("decisions.{name}.route.{place}.when"), message, hint)
 }
 

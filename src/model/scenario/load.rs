@@ -126,11 +126,13 @@ pub fn unreadable(shown: &str, error: &Error) -> Problem {
         ErrorKind::NotFound => Problem::of_file(shown, "expected a file, found nothing of this name")
             .hint("check the path; `folkmoot new partnership` writes a scenario to start from"),
         ErrorKind::PermissionDenied => {
-            Problem::of_file(shown, "expected a file that may be read, found one that may not").hint("check its permissions")
+            Problem::of_file(shown, "expected a readable file, found one without read permission").hint("check its permissions")
         }
-        ErrorKind::InvalidData => Problem::of_file(shown, "expected a text in UTF-8, found other bytes")
-            .hint("name a file of text; if it is one, save it again as UTF-8"),
-        ErrorKind::IsADirectory => Problem::of_file(shown, "expected a file, found a folder").hint("name the file in it"),
+        ErrorKind::InvalidData => Problem::of_file(shown, "expected UTF-8 text, found other bytes")
+            .hint("give a text file; if this is one, save it again as UTF-8"),
+        ErrorKind::IsADirectory => {
+            Problem::of_file(shown, "expected a file, found a folder").hint("give the path of a file in that folder")
+        }
         _ => Problem::of_file(shown, format!("expected a file that can be read, found {error}")),
     }
 }
@@ -149,11 +151,11 @@ fn tables(folder: Option<&Path>, document: &Document, file: &mut ScenarioFile, p
         let found = match folder.map(|folder| folder.join(csv)) {
             _ if n_rows > MAX_ROWS || report::is_full(problems, Severity::Error) => return,
             _ if !group.members.is_empty() => {
-                wrong("a group has a `table` or `members`, not both".into(), "take one of the two out")
+                wrong("a group has a `table` or `members`, not both".into(), "remove one of the two")
             }
-            None => wrong("a table can only be read beside a file".into(), "list the `members` here"),
+            None => wrong("a table can only be used in a scenario that is read from a file".into(), "list the `members` here"),
             Some(path) if !path.is_file() => {
-                wrong(format!("there is no table `{}`", path.display()), "the path starts from the folder of the scenario")
+                wrong(format!("there is no table `{}`", path.display()), "the path is relative to the scenario's folder")
             }
             Some(path) => {
                 match table::read_table(&path, &path.display().to_string(), &group.columns.take().unwrap_or_default()) {

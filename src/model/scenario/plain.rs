@@ -87,7 +87,7 @@ type Doubt = (String, String);
 fn decimal_point(number: &str) -> Option<Doubt> {
     let read = number.trim_end_matches('0').trim_end_matches('.');
     let hint = plainly(number).filter(|_| number.contains('.') && has_two_meanings(number))?;
-    Some((format!("`{number}` is read as {read}: a point stands before a fraction"), hint))
+    Some((format!("`{number}` is read as {read}: the point is a decimal point"), hint))
 }
 
 /// Checks a rate, a length of time, or the right side of an experiment's constraint.

@@ -62,8 +62,8 @@ pub fn read(document: &Document) -> Result<(ScenarioFile, Vec<Problem>), Problem
 
 fn check_schema(document: &Document) -> Result<(), Problems> {
     if document.root.contains_key("scenario") {
-        let problem = document.at("scenario", "expected a scenario, found an experiment, which names one");
-        return Err(problem.hint("`folkmoot sweep` runs an experiment; every other verb takes the scenario").into());
+        let problem = document.at("scenario", "expected a scenario, found an experiment file");
+        return Err(problem.hint("`folkmoot sweep` runs an experiment; other commands take the scenario that it names").into());
     }
     let Some(schema) = document.root.get("schema") else {
         let problem = document.problem(None, "missing key `schema`");
@@ -75,7 +75,7 @@ fn check_schema(document: &Document) -> Result<(), Problems> {
     }
     let found = number.map_or_else(|| schema.get_ref().type_str().to_owned(), |number| number.to_string());
     let problem = document.at("schema", format!("expected schema {SCHEMA}, found {found}"));
-    let hint = "this version reads one format: bring the file to `schema = 1` (`folkmoot new` writes an example), or use the \
+    let hint = "this version reads one format: convert the file to `schema = 1` (`folkmoot new` writes an example), or use the \
                 version that the file was written for";
     Err(problem.hint(hint).into())
 }
@@ -83,7 +83,7 @@ fn check_schema(document: &Document) -> Result<(), Problems> {
 fn check_lists(document: &Document) -> Result<(), Problems> {
     let too_many = |path: &str, what: &str, most: usize, found: usize| -> Result<(), Problems> {
         let problem = || document.at(path, format!("expected at most {most} {what}, found {found}"));
-        if found > most { Err(problem().hint("put together what is alike").into()) } else { Ok(()) }
+        if found > most { Err(problem().hint("merge similar entries").into()) } else { Ok(()) }
     };
     for section in SECTIONS {
         too_many(section, "names", MOST_NAMES, document.names(section).len())?;
@@ -203,7 +203,7 @@ impl<'d, 't> Reader<'d, 't> {
         }
         let misnamed = entries(node).filter(|(key, _)| !is_name(key.get_ref())).map(|(key, _)| {
             let problem = document.problem(Some(key.span()), format!("`{}` cannot be a name here", key.get_ref()));
-            problem.hint("use letters, digits, `_` and `-`; a dot would end the name in a path")
+            problem.hint("use letters, digits, `_` and `-`; a dot separates the parts of a path")
         });
         report::extend(&mut self.problems, Severity::Error, misnamed);
         entries(node).map(|(key, node)| (key.get_ref().to_string(), node)).collect()
@@ -250,7 +250,7 @@ impl<'d, 't> Reader<'d, 't> {
         bodies.extend(self.document.names("cells"));
         bodies.push("own_cell".into());
         let bodies: Vec<&str> = bodies.iter().map(String::as_str).collect();
-        problem.hint(format!("say who decides: {}", wording::list(&bodies)))
+        problem.hint(format!("specify who decides: {}", wording::list(&bodies)))
     }
 }
 

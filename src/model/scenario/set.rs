@@ -57,8 +57,8 @@ pub fn set<'t>(document: &mut Document<'t>, path: &'t str, value: &'t str) -> Re
     let words = path.split('.').count();
     if words > MOST_WORDS {
         let problem = document
-            .problem(Some(offset..offset + path.len()), format!("expected a path of at most {MOST_WORDS} words, found {words}"));
-        return Err(problem.hint("`folkmoot check FILE --resolved` shows what there is to change").into());
+            .problem(Some(offset..offset + path.len()), format!("expected a path of at most {MOST_WORDS} parts, found {words}"));
+        return Err(problem.hint("`folkmoot check FILE --resolved` shows the keys that can be changed").into());
     }
     let mut segments = Vec::new();
     for segment in path.split('.') {
@@ -162,7 +162,7 @@ fn descend<'t>(node: &mut Node<'t>, path: &[Segment<'t>], depth: usize, value: N
         other => Err(Lost {
             span: next.span.clone(),
             message: format!("`{}` is not a table: its value is {}", path[depth].text, article(other.type_str())),
-            hint: Some(format!("give `{}` a whole value instead of a part", path[depth].text)),
+            hint: Some(format!("set `{}` as a whole", path[depth].text)),
         }),
     }
 }

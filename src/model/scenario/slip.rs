@@ -20,7 +20,7 @@ pub struct Slip {
 /// A way out for everybody who has not seen such a file before.
 const EXAMPLE: &str = "`folkmoot new partnership` writes a scenario to start from";
 
-const BEHIND_BACKSLASH: &str = "expected a code such as `\\n` behind `\\`, found none";
+const BEHIND_BACKSLASH: &str = "expected an escape code such as `\\n` after `\\`, found none";
 const PATH: &str = "write a path with `/`, or between single quotes: `'C:\\folder\\members.csv'`";
 
 /// What was meant where the parser stumbled, with its own words where they are the best there are.
@@ -41,8 +41,8 @@ pub fn slip(text: &str, at: &Range<usize>, theirs: &str) -> Slip {
     }
     if let Some(control) = text[at.start..].chars().next().filter(|letter| letter.is_control() && !letter.is_whitespace()) {
         let code = u32::from(control);
-        let message = format!("expected a letter, found the control character {code:#04x}");
-        let hint = format!("take it out, or write it as `\\u{code:04x}`");
+        let message = format!("expected a printable character, found the control character {code:#04x}");
+        let hint = format!("remove it, or write it as `\\u{code:04x}`");
         return Slip { span: at.start..at.start + control.len_utf8(), message, hint };
     }
     if let Some((place, open)) = open_bracket(text, at.start) {
@@ -53,22 +53,22 @@ pub fn slip(text: &str, at: &Range<usize>, theirs: &str) -> Slip {
     let first = text[..at.start].rfind('\n').map_or(0, |newline| newline + 1);
     let line = Line::of(text[first..].lines().next().unwrap_or_default());
     if theirs.starts_with("duplicate key") {
-        let found = format!("`{}` is there twice", text[at.clone()].trim_matches('"'));
-        return slip(at, &found, "take one of the two out, or give it another name");
+        let found = format!("`{}` appears twice", text[at.clone()].trim_matches('"'));
+        return slip(at, &found, "remove or rename one of the two");
     }
     if let Some((span, message, hint)) = line.slip(at.start - first) {
         return Slip { span: first + span.start..first + span.end, message, hint };
     }
     let known = [
         ("missing comma", "expected `,` between two values, found none", "write `a, b`"),
-        ("extra comma", "expected a value, found a second `,`", "take the comma out"),
+        ("extra comma", "expected a value, found a second `,`", "remove the comma"),
         ("too few unicode", BEHIND_BACKSLASH, PATH),
         ("missing escaped value", BEHIND_BACKSLASH, PATH),
         ("cannot extend", "expected a table, found a value of this name", "a key has a value or keys of its own, not both"),
     ];
     match known.iter().find(|(start, ..)| theirs.starts_with(start)) {
         Some((_, message, hint)) => slip(at, message, hint),
-        None => slip(at, theirs, "write `key = value`, one on each line; a text stands in quotes"),
+        None => slip(at, theirs, "write `key = value`, one on each line; put text in quotes"),
     }
 }
 
@@ -155,7 +155,7 @@ impl<'t> Line<'t> {
             return one(0, 3, "expected TOML, found a Markdown code fence".into(), "remove this line and the closing one");
         }
         if let Some((at, quote)) = code.char_indices().find(is_quote) {
-            let hint = "type `\"` there; word processors turn quotes";
+            let hint = "type `\"` there; word processors replace straight quotes with curly ones";
             return one(at, quote.len_utf8(), format!("expected a straight quote, found `{quote}`"), hint);
         }
         // A blank between digits separates thousands.
@@ -172,7 +172,7 @@ impl<'t> Line<'t> {
             return one(at, 2, "expected one `=`, found two".into(), "write `key = value`");
         }
         if let Some(at) = code.trim_end().strip_suffix(';').map(str::len) {
-            return one(at, 1, "expected the end of the line, found `;`".into(), "take it out: a line ends by itself");
+            return one(at, 1, "expected the end of the line, found `;`".into(), "remove it: TOML lines need no terminator");
         }
         let colon = |(at, _): &(usize, &str)| !is_digit(code.as_bytes().get(at + 1));
         let (at, _) = code.match_indices(':').find(colon)?;
@@ -191,14 +191,14 @@ impl<'t> Line<'t> {
         let Some(names) = code[open.len()..].strip_suffix(close) else {
             let end = start + code.len();
             let hint = format!("write `{open}{}{close}`", code.trim_matches(['[', ']', ' ']));
-            return Some((end..end, format!("expected `{close}` behind the name of a table, found none"), hint));
+            return Some((end..end, format!("expected `{close}` after the name of a table, found none"), hint));
         };
         let is_letter = |letter: char| letter.is_ascii_alphanumeric() || ['_', '-', BLANK].contains(&letter);
         let mut from = start + open.len();
         for name in names.split('.') {
             let word = name.trim();
             if word.is_empty() || !word.chars().all(is_letter) {
-                let hint = "use letters of a to z, digits, `_` and `-`, as in `our_partners`";
+                let hint = "use the letters a to z, digits, `_` and `-`, as in `our_partners`";
                 return Some((from..from + name.len(), format!("expected a name, found `{word}`"), hint.into()));
             }
             from += name.len() + 1;
@@ -286,18 +286,18 @@ fn wanted(code: &str, written: &str) -> Option<(String, String)> {
         return Some((message("a digit before the point"), format!("write `0{number}`")));
     }
     match code {
-        "" => return Some(("expected a value, found none".into(), "write one behind the `=`, or take the line out".into())),
+        "" => return Some(("expected a value, found none".into(), "write a value after the `=`, or remove the line".into())),
         "True" | "TRUE" | "False" | "FALSE" => {
             return Some((message("`true` or `false`"), format!("write `{}`", code.to_lowercase())));
         }
         "null" | "NULL" | "None" | "none" | "nil" | "NA" | "N/A" => {
-            return Some((message("a value"), "what has no value is left out: take the line out".into()));
+            return Some((message("a value"), "TOML has no empty value: remove the line".into()));
         }
         _ => {}
     }
     match code.chars().next()? {
         quote @ ('"' | '\'') => {
-            Some((format!("expected `{quote}` at the end of a text, found none"), format!("write {written}{quote}")))
+            Some((format!("expected `{quote}` at the end of a string, found none"), format!("write {written}{quote}")))
         }
         _ if number.parse::<f64>().is_ok() || ["true", "false"].contains(&code) => None,
         letter if letter.is_alphanumeric() => {
@@ -351,7 +351,7 @@ mod tests {
             ("a = { b = 3\n[c.d]\n", 14, "{", "expected `}` for this `{`, found none", "write `}` where it ends"),
             ("a = x y # z", 4, "x y", "expected a text in quotes, found `x y`", "write `\"x y\"`"),
             ("a = True", 4, "True", "expected `true` or `false`, found `True`", "write `true`"),
-            ("a = 3;", 5, ";", "expected the end of the line, found `;`", "take it out: a line ends by itself"),
+            ("a = 3;", 5, ";", "expected the end of the line, found `;`", "remove it: TOML lines need no terminator"),
         ] {
             let slip = slip(line, &(at..at), "unknown");
             assert_eq!((&line[slip.span], slip.message.as_str(), slip.hint.as_str()), (marked, message, hint), "{line}");

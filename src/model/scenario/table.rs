@@ -17,7 +17,7 @@ const COLUMNS: [&str; 6] = ["name", "attention", "context", "theta", "pledge", "
 const MONEY: &str = "a number from 0 to 10^15";
 
 /// Where a cell may say nothing.
-const HINT: &str = "an empty cell falls back to the group";
+const HINT: &str = "an empty cell uses the group's value";
 
 /// Members, and what is worth a warning; else all that is wrong.
 type Members = Result<(Vec<MemberFile>, Vec<Problem>), Vec<Problem>>;
@@ -39,7 +39,7 @@ fn members(mut register: Register, shown: &str) -> Members {
     let members: Vec<MemberFile> = (0..register.n_rows()).map(|row| member(&mut register, &columns, row)).collect();
     let mut problems = register.problems();
     if members.is_empty() && problems.iter().all(|problem| problem.severity != Severity::Error) {
-        let problem = Problem::of_file(shown, "expected one row for each party, found none");
+        let problem = Problem::of_file(shown, "expected one row for each member, found none");
         problems.push(problem.hint(format!("columns are {}", wording::list(&COLUMNS))));
     }
     match problems.iter().any(|problem| problem.severity == Severity::Error) {
@@ -139,25 +139,28 @@ mod tests {
             ("name,tokens,tokens\nAda,30,1\n", "m.csv:1:13: expected every column once, found `tokens` twice"),
             ("Who;What\nAda;30,5\nBo;20,25\n", "m.csv:1:1: expected columns such as `name` and `tokens`, found `Who`"),
             ("Ada,30\nBo,20\n", "m.csv:1:1: expected columns such as `name` and `tokens`, found `Ada`"),
-            ("name;tokens\nAda;1.234\n", "m.csv:2:5: expected a number with one meaning, found `1.234`"),
+            ("name;tokens\nAda;1.234\n", "m.csv:2:5: expected an unambiguous number, found `1.234`"),
             ("name,tokens\nAda,€ 30\nBo,$20\n", "m.csv:3:4: expected one currency in a column, found `$20` below `€ 30`"),
             ("name,tokens\nAda,30\nBo,20,7\nCy,10\n", "m.csv:3:1: expected 2 cells in this row, found 3"),
-            ("name,tokens\nAda,30,5\nBo,20,7\n", "m.csv:2:1: expected 2 cells in this row, found 3, and the like in another row"),
-            ("name,tokens\nAda,\"1,234\"\n", "m.csv:2:6: expected a number with one meaning, found `1,234`"),
-            ("name,tokens\nAda,1.234\n", "m.csv:2:5: expected a number with one meaning, found `1.234`"),
+            (
+                "name,tokens\nAda,30,5\nBo,20,7\n",
+                "m.csv:2:1: expected 2 cells in this row, found 3, and similarly in one other row",
+            ),
+            ("name,tokens\nAda,\"1,234\"\n", "m.csv:2:6: expected an unambiguous number, found `1,234`"),
+            ("name,tokens\nAda,1.234\n", "m.csv:2:5: expected an unambiguous number, found `1.234`"),
             ("name,tokens\nAda,1.23E+11\n", "m.csv:2:5: `1.23E+11` may have been rounded by a spreadsheet"),
             ("name,tokens\nAda,12%\n", "m.csv:2:5: expected a number of at least 0, found `12%`"),
-            ("name,tokens\nAda,30\nBo,20\nTotal,50\n", "m.csv:4:1: `Total` is left out: it sums up other rows"),
-            ("name,tokens\nAda,30\nBo,20\n,50\n", "m.csv:4:2: `50` is left out: it sums up other rows"),
+            ("name,tokens\nAda,30\nBo,20\nTotal,50\n", "m.csv:4:1: `Total` is ignored: it is a total of other rows"),
+            ("name,tokens\nAda,30\nBo,20\n,50\n", "m.csv:4:2: `50` is ignored: it is a total of other rows"),
             (
                 "name,tokens\nAda,30\nBo,20\nCy,50\n",
                 "m.csv:4:1: `Cy` equals the sum of the rows next to it, and counts as a member",
             ),
             ("name,\nAda,30\n", "m.csv:2:1: expected 1 cells in this row, found 2"),
-            ("name,,tokens\nAda,x,30\n", "m.csv:2:5: expected a name above every column, found `x` below none"),
+            ("name,,tokens\nAda,x,30\n", "m.csv:2:5: expected a name above every column, found `x` in an unnamed column"),
             ("name,tokens\n\"Ada,30\nBo,20\n", "m.csv:2:1: expected a quote at the end of this cell, found none"),
-            ("name,tokens\n", "m.csv: expected one row for each party, found none"),
-            ("", "m.csv: expected one row for each party, found none"),
+            ("name,tokens\n", "m.csv: expected one row for each member, found none"),
+            ("", "m.csv: expected one row for each member, found none"),
         ] {
             assert_eq!(said(text), Err(told.to_owned()), "{text:?}");
         }
@@ -187,8 +190,8 @@ mod tests {
     #[test]
     fn what_may_be_left_out_is_left_out_with_a_word() {
         for (text, told) in [
-            ("name,tokens\nAda,30\nBo,20\n* as of 1 May,\n", "4:1: `* as of 1 May` is left out: it is a footnote"),
-            ("name,tokens\nAda,30\nBo,20\n,49\n", "4:2: this row has no name, as others have, and counts as a member"),
+            ("name,tokens\nAda,30\nBo,20\n* as of 1 May,\n", "4:1: `* as of 1 May` is ignored: it is a footnote"),
+            ("name,tokens\nAda,30\nBo,20\n,49\n", "4:2: this row has no name, unlike the others, and counts as a member"),
             ("No.,name,tokens,email\n1,Ada,30,a@b\n", "1:1: `No.` and `email` are not read"),
             ("name,tokens,atention\nAda,30,1\n", "1:13: `atention` is not read"),
             ("nmae,tokens\nAda,30\n", "1:1: `nmae` is not read"),

@@ -26,7 +26,7 @@ pub fn reworded(message: &str) -> (String, Option<String>) {
             let wants_number = ["number", "amount", "u8", "u32", "u64"].iter().any(|word| expected.contains(word));
             let number = quoted.filter(|_| wants_number);
             let hint = number.and_then(|text| match text.parse::<f64>() {
-                Ok(number) if number.is_finite() && !has_two_meanings(text) => Some(format!("leave the quotes out: `{text}`")),
+                Ok(number) if number.is_finite() && !has_two_meanings(text) => Some(format!("remove the quotes: `{text}`")),
                 _ => plainly(text).or_else(|| without_unit(text)),
             });
             let hint = hint.or_else(|| braces(found, expected).map(str::to_owned));
@@ -35,7 +35,7 @@ pub fn reworded(message: &str) -> (String, Option<String>) {
     }
     match message {
         "wanted string or table" => {
-            let hint = "a word is written in quotes, one that takes a value in braces: `{ word = value }`";
+            let hint = "write a word in quotes, or in braces if it takes a value: `{ word = value }`";
             ("expected a word or a table, found neither".into(), Some(hint.into()))
         }
         "floating-point number overflowed" => ("expected a number, found one that is too large".into(), None),
@@ -141,11 +141,7 @@ mod tests {
     fn a_deserialisers_message_becomes_ours() {
         let rows = [
             ("unknown field `zzz`, expected `a` or `b`", "unknown key `zzz`", Some("expected `a` or `b`")),
-            (
-                "invalid type: string \"15\", expected a number",
-                "expected a number, found `15`",
-                Some("leave the quotes out: `15`"),
-            ),
+            ("invalid type: string \"15\", expected a number", "expected a number, found `15`", Some("remove the quotes: `15`")),
             ("invalid value: integer `-1`, expected u32", "expected a whole number from 0, found -1", None),
             (
                 "invalid type: unit variant, expected newtype variant",

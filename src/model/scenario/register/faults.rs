@@ -94,7 +94,7 @@ impl Faults {
 pub fn and_alike(message: String, others: usize) -> String {
     match others {
         0 => message,
-        1 => message + ", and the like in another row",
-        n => format!("{message}, and the like in {n} other rows"),
+        1 => message + ", and similarly in one other row",
+        n => format!("{message}, and similarly in {n} other rows"),
     }
 }

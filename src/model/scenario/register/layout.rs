@@ -41,7 +41,7 @@ impl Layout {
         const SAVE: &str = "save it from the spreadsheet as `.xlsx`, `.ods` or `CSV UTF-8`";
         let bytes = Limit::TABLE.read(path).map_err(|error| match crate::scenario::unreadable(shown, &error) {
             problem if TooLarge::of(&error).is_some() => problem,
-            problem => problem.hint("name a table that exists and may be read"),
+            problem => problem.hint("give the path of an existing, readable table"),
         })?;
         let unreadable =
             |expected: &str, found: &str| Problem::of_file(shown, format!("expected {expected}, found {found}")).hint(SAVE);

@@ -42,7 +42,7 @@ const FOOTNOTES: [&str; 10] =
     ["*", "#", "page ", "source:", "note:", "notes:", "as of", "generated ", "exported ", "last updated"];
 
 /// What to do about a name that two have.
-pub const NAMED_TWICE: &str = "give each a name of its own; whoever acts as one has one row with what both have";
+pub const NAMED_TWICE: &str = "give each member a unique name; if they act as one, merge the rows and add up their values";
 
 /// A table that has been read.
 pub struct Register {
@@ -126,7 +126,7 @@ impl Register {
                     Severity::Error,
                     register.heading_place(second),
                     message,
-                    "take out the one that should not count",
+                    "remove the column that should not be used",
                 );
             }
         }
@@ -229,7 +229,7 @@ impl Register {
     fn report_left_out(&mut self, rows: &[usize], why: &'static str, hint: &str) {
         for &row in rows {
             let column = self.label_column(row, self.column("name"));
-            let message = format!("`{}` is left out: it {why}", self.text(row, column));
+            let message = format!("`{}` is ignored: it {why}", self.text(row, column));
             self.report(Some(why), Severity::Warning, self.place(row, column), message, hint);
         }
     }
@@ -262,8 +262,8 @@ impl Register {
                 let hint = match self.separator {
                     _ if filled <= width => "add the missing cells, which may be empty",
                     _ if self.is_workbook => "name every column that has a value",
-                    b',' => "a fraction stands behind a point (`30.5`), and a cell with a comma in it between quotes",
-                    _ => "a cell with the mark in it that separates cells stands between quotes",
+                    b',' => "use a decimal point (`30.5`), and put quotes around a cell that contains a comma",
+                    _ => "put quotes around a cell that contains the separator",
                 };
                 self.report(Some(WIDTH), Severity::Error, self.place_of_row(row), message, hint);
             }
@@ -271,8 +271,8 @@ impl Register {
         let unnamed = (0..width).filter(|at| self.columns[*at].is_empty() && !self.is_ignored(*at));
         let mut cells = unnamed.flat_map(|column| (0..self.n_rows()).map(move |row| (row, column)));
         if let Some((row, column)) = cells.find(|(row, column)| !self.text(*row, *column).is_empty()) {
-            let message = format!("expected a name above every column, found `{}` below none", self.text(row, column));
-            self.report(None, Severity::Error, self.place(row, column), message, "name the column, or take it out");
+            let message = format!("expected a name above every column, found `{}` in an unnamed column", self.text(row, column));
+            self.report(None, Severity::Error, self.place(row, column), message, "name the column, or remove it");
         }
         self.infer_mark();
     }

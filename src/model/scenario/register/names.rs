@@ -101,7 +101,7 @@ impl Register {
         let again: Vec<usize> = (0..self.n_rows())
             .filter(|row| !self.text(*row, profile).is_empty() && kept[self.text(*row, profile)] != *row)
             .collect();
-        let hint = "of the rows of one profile, that with the largest total counts";
+        let hint = "if a profile has several rows, the one with the largest total is used";
         self.leave_out(&again, "repeats the profile of another row", hint);
         let names: Vec<&str> = (0..self.n_rows()).map(|row| self.text(row, name)).collect();
         let mut namesakes: Vec<usize> = repeated(&names).into_iter().flat_map(<[usize; 2]>::from).collect();
@@ -121,16 +121,18 @@ impl Register {
             let column = self.label_column(row, name);
             let (place, text) = (self.place(row, column), self.text(row, column));
             if bare[row] && (nameless[row] || (name.is_none() && !self.figures.is_empty())) {
-                let (message, hint) =
-                    (format!("expected {MEMBER}, found only `{text}`"), "take the row out if it is a note, else say who it is");
+                let (message, hint) = (
+                    format!("expected {MEMBER}, found only `{text}`"),
+                    "remove the row if it is a note; otherwise name the member",
+                );
                 self.report(Some(MEMBER), Severity::Error, place, message, hint);
             } else if bare[row] && few_bare {
                 let message = format!("`{text}` has a name and nothing else, and counts as a member");
-                let hint = "take the row out if it is a note; a member gets what its group has";
+                let hint = "remove the row if it is a note; a member gets its group's values";
                 self.report(Some("bare"), Severity::Warning, place, message, hint);
             } else if nameless[row] && few_nameless {
-                let message = "this row has no name, as others have, and counts as a member".to_owned();
-                let hint = "take the row out if it sums up others, else name the member";
+                let message = "this row has no name, unlike the others, and counts as a member".to_owned();
+                let hint = "remove the row if it is a total; otherwise name the member";
                 self.report(Some("nameless"), Severity::Warning, place, message, hint);
             }
         }
@@ -144,7 +146,7 @@ impl Register {
         let is_apart = between.matches('\n').count() > 1 && !between.contains(char::is_alphanumeric);
         if is_apart && self.line(last - 1) - self.line(0) == last - 1 {
             let column = self.label_column(last, name);
-            let message = format!("`{}` stands below a blank row, and counts as a member", self.text(last, column));
+            let message = format!("`{}` comes after a blank row, and counts as a member", self.text(last, column));
             self.report(None, Severity::Warning, self.place(last, column), message, "remove the row if it is a note");
         }
     }

@@ -55,7 +55,7 @@ impl Register {
         match (figure, &number) {
             (Some(Figure::Two(whole, mark, behind)), _) if number.is_none() || self.is_unsettled(at, mark, &behind) => {
                 let hint = format!("write `{whole}{behind}`, or `{whole}.{behind}0` if the last three digits are a fraction");
-                self.fault(at, "a number with one meaning", &hint);
+                self.fault(at, "an unambiguous number", &hint);
                 return None;
             }
             (_, None) => self.fault(at, expected, specific_hint(cell, expected).unwrap_or(hint)),
@@ -140,7 +140,7 @@ impl Register {
             let (found, above) = (self.text(row, column), self.text(first, column));
             let message = format!("expected one currency in a column, found `{found}` below `{above}`");
             let severity = if currency.is_sign && other.is_sign { Severity::Error } else { Severity::Warning };
-            let hint = "convert all amounts into one currency; Folkmoot knows no exchange rates";
+            let hint = "convert all amounts into one currency; Folkmoot does not convert currencies";
             self.report(None, severity, self.place(row, column), message, hint);
         }
     }
@@ -157,10 +157,12 @@ fn specific_hint(cell: &str, expected: &str) -> Option<&'static str> {
     match cell {
         _ if cell.starts_with('#') => Some("the spreadsheet could not compute it: fix the formula, and save again"),
         _ if cell.starts_with('=') => Some("the formula has no stored value: open the file in a spreadsheet, and save it again"),
-        _ if cell.starts_with('(') => Some("brackets mean less than 0, which nobody has: correct it, or take the row out"),
-        "-" | "\u{2013}" | "\u{2014}" => Some("a dash is no number: write 0 for none"),
+        _ if cell.starts_with('(') => {
+            Some("brackets mean a negative number, which is not allowed: correct it, or remove the row")
+        }
+        "-" | "\u{2013}" | "\u{2014}" => Some("a dash is not a number: write 0 for none"),
         _ if cell.ends_with('%') && !expected.contains("share") && !expected.contains("per") => {
-            Some("leave the percent sign out: shares of a whole are numbers too")
+            Some("remove the percent sign: plain numbers work as shares of the total")
         }
         _ if expected.starts_with("a number") && cell.contains(|c: char| c.is_ascii_digit()) => {
             Some("write the number in digits alone, such as `12500.50`")

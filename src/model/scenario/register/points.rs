@@ -92,7 +92,7 @@ impl Register {
                     continue;
                 }
                 Some(path) => {
-                    (Severity::Error, format!("the path `{path}` is there twice"), "remove one of the two columns".to_owned())
+                    (Severity::Error, format!("the path `{path}` appears twice"), "remove one of the two columns".to_owned())
                 }
                 None if NUMBERING.contains(&key(heading).as_str()) && is_numbered() => (
                     Severity::Note,

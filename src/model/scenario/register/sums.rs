@@ -154,7 +154,7 @@ impl Register {
         self.report_doubts(name, &labels, &is_sum, suspects);
         let sums: Vec<usize> = rows.clone().filter(|row| is_sum[*row]).collect();
         let rejected: Vec<usize> = rows.filter(|row| is_sum[*row] || is_derived(*row)).collect();
-        self.report_left_out(&sums, "sums up other rows", "if it is a member, give it another name");
+        self.report_left_out(&sums, "is a total of other rows", "if it is a member, give it another name");
         self.remove_rows(&rejected);
         self.check_incomplete(name);
     }
@@ -193,7 +193,7 @@ impl Register {
             is_sum.iter().rposition(|is_sum| *is_sum).filter(|last| is_sum.iter().position(|is_sum| !is_sum) < Some(*last));
         for row in after_total.filter(|last| labels.len() - last <= 4).map_or(0..0, |last| last + 1..labels.len()) {
             let message = |label: &str| format!("`{label}` comes after the last total, and counts as a member");
-            report(row, "after", Severity::Warning, &message, "remove the row if it is no member");
+            report(row, "after", Severity::Warning, &message, "remove the row if it is not a member");
         }
     }
 }

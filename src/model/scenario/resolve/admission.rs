@@ -8,7 +8,7 @@ use folkmoot_base::rules::admission::Admission;
 
 impl Resolver<'_, '_> {
     pub(super) fn admission(&mut self, path: &str, kind: &DecisionFile) -> Admission {
-        self.at_least_one(&format!("{path}.open_at_most"), "request", kind.open_at_most, "leave it out for any number");
+        self.at_least_one(&format!("{path}.open_at_most"), "request", kind.open_at_most, "omit the key for no limit");
         Admission {
             brought_by: kind.brought_by.iter().map(|name| self.body_id(&format!("{path}.brought_by"), name)).collect(),
             open_at_most: kind.open_at_most,
@@ -30,15 +30,17 @@ impl Resolver<'_, '_> {
             let is_admitted = kind.admission.is_open_to(source.body);
             if stream == ADVERSARY {
                 if !is_admitted && self.file.adversary.iter().flat_map(|file| &file.plan).any(|step| step.inflow().is_some()) {
-                    let message = format!("the insiders ask for nothing: members of `{body}` may not bring `{name}`");
-                    self.warn("adversary.insiders", message, "name another group or `kind`, unless that is the point");
+                    let message = format!("the insiders cannot submit proposals: members of `{body}` may not propose `{name}`");
+                    self.warn("adversary.insiders", message, "name another group or `kind`, unless that is intended");
                 }
             } else if !is_admitted {
-                let message = format!("expected `{body}` among those who may bring `{name}`, as stream `{stream}` does");
+                let message = format!(
+                    "expected `{body}` among the bodies that may propose `{name}`, because stream `{stream}` proposes it"
+                );
                 self.error_with(&format!("decisions.{name}.brought_by"), message, format!("add `\"{body}\"`"));
             } else if !kind.moves_money && source.pays != Pays::Nothing {
                 let message = format!("expected no money to be paid by `{name}`, found stream `{stream}`, which pays");
-                self.error_with(&format!("decisions.{name}.moves_money"), message, "take `moves_money` out");
+                self.error_with(&format!("decisions.{name}.moves_money"), message, "remove `moves_money`");
             }
         }
     }

@@ -49,7 +49,7 @@ impl Resolver<'_, '_> {
         let group = self.group_id("adversary.insiders.group", &insiders.group);
         let known = self.names.groups.contains(&insiders.group);
         let count = groups.get(group.idx()).map_or(0, |group| group.count);
-        let hint = "take `[adversary]` out where everybody is honest";
+        let hint = "remove `[adversary]` if everybody is honest";
         self.at_least_one("adversary.insiders.seats", "insider", Some(insiders.seats), hint);
         if known && self.complete && insiders.seats > count {
             let message =
@@ -89,7 +89,7 @@ impl Resolver<'_, '_> {
                 self.error_with(
                     &path,
                     "expected a price above 0, found 0",
-                    "what is free is done without end: try `{ sum = 1 }`",
+                    "a free action could be repeated without limit: try `{ sum = 1 }`",
                 );
             }
         }
@@ -100,7 +100,7 @@ impl Resolver<'_, '_> {
     pub(super) fn check_captured(&mut self) {
         let captured = &self.file.captured;
         if self.complete && self.file.adversary.is_none() && *captured != CaptureConditions::default() {
-            let hint = "describe one under `[adversary]`, or take `[captured]` out";
+            let hint = "describe one under `[adversary]`, or remove `[captured]`";
             self.warn("captured", "nobody can capture anything: there is no adversary", hint);
         }
         if let Some(period) = captured.by_control {
@@ -113,7 +113,7 @@ impl Context for Place<'_, '_, '_> {
     fn check_moment(&mut self, key: &str, from: Length) {
         let horizon = self.resolver.file.horizon;
         if self.resolver.complete && from.0 >= horizon.0 && horizon.0 > 0 {
-            let message = format!("this move never comes: the run ends after {horizon}, found {from}");
+            let message = format!("this move never happens: the run ends after {horizon}, and the move starts after {from}");
             self.warn(key, &message, "start it earlier, or make the horizon longer");
         }
         self.ticks(key, from);
@@ -130,7 +130,8 @@ impl Context for Place<'_, '_, '_> {
         let found = limits.clone().find(|(name, _)| *name == stage);
         if found.is_none() && self.resolver.complete {
             let hint = wording::nearest_or_all(stage, &limits.map(|(name, _)| name).collect::<Vec<&str>>());
-            let hint = hint.unwrap_or_else(|| "this kind of decision has none: `self_deal` asks for any `sum`".to_owned());
+            let hint = hint
+                .unwrap_or_else(|| "this kind of decision has no such stage: use `self_deal`, which takes any `sum`".to_owned());
             self.refuse(key, &format!("expected a stage with a `when.cost_above`, found `{stage}`"), &hint);
         }
         found.map_or(Money(0), |(_, limit)| limit)

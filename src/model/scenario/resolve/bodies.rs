@@ -32,7 +32,7 @@ impl Resolver<'_, '_> {
         let own = self.file.cells.0.iter().map(|(cell, _)| (cell, cell == name));
         let groups: Vec<GroupId> = seated.chain(own).zip(0..).filter(|((_, sits), _)| *sits).map(|(_, id)| GroupId(id)).collect();
         if groups.is_empty() && self.complete {
-            let hint = format!("give a group `seats = [\"{name}\"]`, or take the body out");
+            let hint = format!("give a group `seats = [\"{name}\"]`, or remove the body");
             self.warn(&format!("bodies.{name}"), format!("body `{name}` has no seats"), hint);
         }
         Body { name: name.to_owned(), key: Key::of(name), kind, groups, meets, federation: None, drawn: None, elected: None }
@@ -52,7 +52,7 @@ impl Resolver<'_, '_> {
             match groups.iter().position(|seated| *seated == group) {
                 Some(place) => parts[place] = *share,
                 None => {
-                    let hint = format!("give it `seats = [\"{body}\"]`, or take it out here");
+                    let hint = format!("give it `seats = [\"{body}\"]`, or remove it here");
                     self.error_with(&format!("{path}.{name}"), format!("group `{name}` has no seats in `{body}`"), hint);
                 }
             }
@@ -65,7 +65,7 @@ impl Resolver<'_, '_> {
 
     fn meetings(&mut self, path: &str, meets: Option<&Meetings<Length>>) -> Option<Meetings> {
         let meets = meets?;
-        self.at_least_one(&format!("{path}.slots"), "slot", meets.slots, "leave `slots` out for meetings without a limit");
+        self.at_least_one(&format!("{path}.slots"), "slot", meets.slots, "omit `slots` for meetings without a limit");
         Some(Meetings {
             every: self.period(&format!("{path}.every"), meets.every),
             attendance: meets.attendance,

@@ -116,8 +116,8 @@ impl Resolver<'_, '_> {
         let file = self.file;
         let Some((name, _)) = file.people.0.iter().find(|(_, group)| group.decimals.is_some()) else { return };
         let rounded = rounded_down(zeros, places, held.iter());
-        let message = format!("the sum of so many digits cannot be exact: tokens are {rounded}");
-        self.warn(&format!("people.{name}.decimals"), message, "leave it so, or round the holdings in the table yourself");
+        let message = format!("the holdings have too many digits to be added exactly: tokens are {rounded}");
+        self.warn(&format!("people.{name}.decimals"), message, "accept this, or round the holdings in the table yourself");
     }
 
     /// Looks for tokens that are told in another unit than the scenario says.
@@ -133,12 +133,12 @@ impl Resolver<'_, '_> {
         let all: BigUint = rows(true).map(|(_, held, decimals)| in_places(held, decimals, MOST_PLACES)).sum();
         let first = rows(true).find(|(_, held, _)| held.in_parts(0) != BigUint::ZERO);
         if let Some((row, held, _)) = first.filter(|_| all < ten_to(MOST_PLACES)) {
-            let message = format!("expected tokens in their smallest unit, found `{held}`, and less than one token among all");
-            self.error_in_row(row, "tokens", message, "these look like whole tokens: take `decimals` out");
+            let message = format!("expected tokens in their smallest unit, found `{held}`, and less than one token in total");
+            self.error_in_row(row, "tokens", message, "these look like whole tokens: remove `decimals`");
         }
         if let Some((row, held, _)) = rows(false).find(|(_, held, _)| held.in_parts(0) >= ten_to(TOO_MANY)) {
-            let message = format!("`{held}` is more than there are of any token");
-            let hint = "if it is told in the smallest unit, add `decimals = 18` to the group; `decimals = 0` says that it is not";
+            let message = format!("`{held}` is larger than the supply of any token");
+            let hint = "if it is given in the smallest unit, add `decimals = 18` to the group; otherwise add `decimals = 0`";
             let problem = self.in_row(row, "tokens", message).hint(hint).warning();
             self.problems.push(problem);
         }
@@ -153,7 +153,7 @@ impl Resolver<'_, '_> {
         let (money, most) = (listed + drawn + purses, MOST as f64);
         let hundredths = money * Money::MAJOR as f64;
         if hundredths > most {
-            let message = format!("expected at most {:.1e} of money among all, found {money:.1e}", most / Money::MAJOR as f64);
+            let message = format!("expected at most {:.1e} of money in total, found {money:.1e}", most / Money::MAJOR as f64);
             self.error_with("people", message, "use a larger unit of account");
         }
         let usual = Grain::default().per_hundredth;
@@ -193,7 +193,7 @@ pub fn rounded_down<'n>(zeros: u32, places: u32, held: impl Iterator<Item = &'n 
     let least = match smallest.checked_sub(zeros + 1) {
         Some(finer @ 0..=6) => format!("at most {} % of the smallest holding", power_of_ten(2, finer)),
         Some(_) => "less than a millionth of the smallest holding".to_owned(),
-        None => "and who holds less counts for nothing".to_owned(),
+        None => "and smaller holdings count as zero".to_owned(),
     };
     format!("rounded down to multiples of {unit}, {least}")
 }

@@ -156,10 +156,10 @@ impl Resolver<'_, '_> {
         self.at_least_one("replicates", "replicate", Some(file.replicates), "");
         if u64::from(file.replicates) > MOST_RUNS {
             let message = format!("expected at most {MOST_RUNS} replicates, found {}", file.replicates);
-            self.error_with("replicates", message, "an interval hardly gets shorter after some thousands");
+            self.error_with("replicates", message, "confidence intervals barely narrow beyond a few thousand runs");
         }
         if file.question.trim().is_empty() {
-            self.error("question", "expected a question, found an empty text");
+            self.error("question", "expected a question, found an empty string");
         }
         let document = self.document;
         for path in file.without.iter().filter(|path| !document.says(path)) {

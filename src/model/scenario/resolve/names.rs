@@ -48,12 +48,12 @@ impl Resolver<'_, '_> {
         let document = self.document;
         for section in ["bodies", "cells"] {
             for name in document.names(section).iter().filter(|name| RESERVED_BODIES.contains(&name.as_str())) {
-                let hint = "`own_cell`, `nobody` and `other_members` have a meaning of their own: choose another name";
+                let hint = "`own_cell`, `nobody` and `other_members` are reserved: choose another name";
                 self.error_with(&format!("{section}.{name}"), format!("a body cannot be called `{name}`"), hint);
             }
         }
         for section in ["proposals", "cells"].into_iter().filter(|section| document.names(section).contains(&ADVERSARY.into())) {
-            let hint = "the adversary's own proposals go by that name: choose another";
+            let hint = "that name is reserved for the adversary's proposals: choose another";
             self.error_with(&format!("{section}.{ADVERSARY}"), format!("a stream cannot be called `{ADVERSARY}`"), hint);
         }
         let clashes = [
@@ -100,16 +100,16 @@ impl Resolver<'_, '_> {
                 let path = format!("{section}.{name}");
                 let word = snake_case(&name);
                 if section != "decisions" && RESERVED_GROUPS.contains(&word.as_str()) {
-                    let hint = "`top`, `all` and `none` have a meaning of their own: choose another name";
+                    let hint = "`top`, `all` and `none` are reserved: choose another name";
                     self.error_with(&path, format!("a group cannot be called `{name}`"), hint);
                 } else if word.is_empty() {
-                    let message = format!("expected a name with a letter or digit to call a column after, found `{name}`");
-                    self.error_with(&path, message, "use letters of a to z, digits and `_`");
+                    let message = format!("expected a name with a letter or digit for use in column names, found `{name}`");
+                    self.error_with(&path, message, "use the letters a to z, digits and `_`");
                 } else if let Some(id) = clash(before, &name) {
                     // A cell and a group of one name are refused below, in words of their own.
                     if !before.contains(&name) {
                         let message = format!("the name `{name}` would give the column `{id}` two meanings");
-                        self.error_with(&path, message, "columns are called after names in lower case: choose another name");
+                        self.error_with(&path, message, "column names are built from names in lower case: choose another name");
                     }
                 }
                 before.push(name);
@@ -136,7 +136,7 @@ impl Resolver<'_, '_> {
     pub(super) fn kind_id(&mut self, path: &str, name: &str) -> KindId {
         let is_default = path.ends_with(".kind") && !self.document.says(path);
         if let Some(first) = self.names.kinds.first().filter(|_| is_default && self.names.kinds.iter().all(|kind| kind != name)) {
-            let hint = format!("say here which kind it asks for, as in `kind = \"{first}\"`");
+            let hint = format!("specify the kind of decision here, as in `kind = \"{first}\"`");
             self.refuse(path, format!("there is no kind of decision `{name}`, which is the default of `{path}`"), &hint);
             return KindId::at(0);
         }

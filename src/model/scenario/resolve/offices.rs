@@ -22,10 +22,10 @@ impl Resolver<'_, '_> {
         let path = format!("bodies.{body}.drawn");
         self.at_least_one(&format!("{path}.seats"), "seat", Some(drawn.seats), "");
         if whole.elected.is_some() {
-            self.error_with(&path, "a body is drawn or elected, not both", "take one of the two out");
+            self.error_with(&path, "a body is drawn or elected, not both", "remove one of the two");
         }
         if whole.meets.as_ref().is_some_and(|meets| meets.quorum.is_some()) {
-            let hint = "leave `quorum` out: another panel sits on every item";
+            let hint = "remove `quorum`: a new panel is drawn for every proposal";
             self.error_with(&format!("bodies.{body}.meets.quorum"), "the meetings of a panel have no quorum of their own", hint);
         }
         drawn.seats
@@ -35,10 +35,10 @@ impl Resolver<'_, '_> {
     pub(super) fn elected(&mut self, body: &str, elected: &Election<String, Length>) -> Election {
         let path = format!("bodies.{body}.elected");
         self.at_least_one(&format!("{path}.seats"), "seat", Some(elected.seats), "");
-        self.at_least_one(&format!("{path}.terms"), "term", elected.terms, "leave `terms` out where anybody may serve for ever");
+        self.at_least_one(&format!("{path}.terms"), "term", elected.terms, "omit `terms` for no term limit");
         let recall = elected.recall.as_ref().map(|recall| {
             if recall.share.num == 0 {
-                let hint = "leave `recall` out where nobody is recalled";
+                let hint = "omit `recall` if members cannot be recalled";
                 self.error_with(&format!("{path}.recall.share"), "expected a share above 0, found 0", hint);
             }
             Recall { share: recall.share, every: self.period(&format!("{path}.recall.every"), recall.every) }

@@ -38,7 +38,7 @@ impl Resolver<'_, '_> {
     /// When a pledge is paid in.
     pub(super) fn tranches(&mut self, path: &str, tranches: Option<Tranches>) -> Option<Tranches> {
         let Tranches { count, every } = tranches?;
-        self.at_least_one(&format!("{path}.count"), "tranche", Some(count), "leave `tranches` out to pay all at the start");
+        self.at_least_one(&format!("{path}.count"), "tranche", Some(count), "omit `tranches` to pay everything at the start");
         self.period(&format!("{path}.every"), every);
         tranches
     }
@@ -61,8 +61,8 @@ impl Resolver<'_, '_> {
             !matches!(group.pledge, Distribution::Fixed(pledge) if pledge <= 0.0) || !never
         };
         if self.complete && exit.takes != Takes::Nothing && !groups.iter().any(pledged) {
-            let hint = "give a group a `pledge`, or take `[exit]` out";
-            self.warn("exit", "nobody pledges any money, so leavers take none along", hint);
+            let hint = "give a group a `pledge`, or remove `[exit]`";
+            self.warn("exit", "nobody pledges any money, so members who leave get no refund", hint);
         }
         let Exit { takes, charged, paid, notice, lock_up, penalty, window, bound_by_yes, fork } = *exit;
         Exit {
@@ -80,8 +80,8 @@ impl Resolver<'_, '_> {
 
     fn window(&mut self, Window { every, lasts }: Window<Length>) -> Window {
         if lasts.0 >= every.0 && every.0 > 0 {
-            let message = format!("expected a window shorter than the {every} between two, found {lasts}");
-            self.error_with("exit.window.lasts", message, "leave `window` out where notice can be given on any day");
+            let message = format!("expected a window shorter than the {every} between windows, found {lasts}");
+            self.error_with("exit.window.lasts", message, "omit `window` if notice can be given on any day");
         }
         Window { every: self.period("exit.window.every", every), lasts: self.period("exit.window.lasts", lasts) }
     }
@@ -102,8 +102,8 @@ impl Resolver<'_, '_> {
         let counts = file.exit.as_ref().is_some_and(|exit| exit.charged == Charging::Earmarked);
         let marked = file.people.0.iter().find(|(_, group)| group.earmark.is_some());
         if let Some((name, _)) = marked.filter(|_| !counts && self.complete) {
-            let hint = "say `charged = \"earmarked\"` under `[exit]`, or take `earmark` out";
-            self.warn(&format!("people.{name}.earmark"), "an earmark changes nothing here", hint);
+            let hint = "write `charged = \"earmarked\"` under `[exit]`, or remove `earmark`";
+            self.warn(&format!("people.{name}.earmark"), "an earmark has no effect here", hint);
         }
     }
 
@@ -130,7 +130,11 @@ impl Resolver<'_, '_> {
         if (total - 1.0).abs() > 1e-9 {
             // Rounded, so that three tenths read as such.
             let total = (total * 1e6).round() / 1e6;
-            self.error_with(path, format!("expected shares that add up to 1, found {total}"), "whoever is left out has none");
+            self.error_with(
+                path,
+                format!("expected shares that add up to 1, found {total}"),
+                "anyone who is not listed gets a share of 0",
+            );
         }
     }
 }

@@ -64,8 +64,8 @@ impl Resolver<'_, '_> {
                 let mut routes = kinds.iter().filter(|kind| trust.kinds.is_empty() || trust.kinds.contains(&kind.name));
                 if !routes.any(|kind| kind.route.iter().any(|stage| stage.mechanism.delegation().is_some())) {
                     let (path, hint) =
-                        (format!("people.{}.trusts.{i}", group.name), "add `delegation = {}` to a vote, or take `trusts` out");
-                    self.warn(&path, "no vote counts those who trust somebody", hint);
+                        (format!("people.{}.trusts.{i}", group.name), "add `delegation = {}` to a vote, or remove `trusts`");
+                    self.warn(&path, "no vote allows delegation, so `trusts` has no effect", hint);
                 }
             }
         }
@@ -89,11 +89,11 @@ impl Resolver<'_, '_> {
                 let table =
                     if idx < self.file.people.0.len() { format!("people.{name}") } else { format!("cells.{name}.people") };
                 let message =
-                    format!("this changes nothing: `{name}` neither meets nor decides in a stage with a `period` or `window`");
+                    format!("this key has no effect: `{name}` neither meets nor decides in a stage with a `period` or `window`");
                 self.warn(
                     &format!("{table}.turnout"),
                     message,
-                    "elsewhere, also under `lapses_after`, `attention` says how soon members answer",
+                    "in other stages, even with `lapses_after`, `attention` sets how soon members respond",
                 );
             }
         }
@@ -101,7 +101,11 @@ impl Resolver<'_, '_> {
         for body in bodies.iter().filter(|body| !body.groups.is_empty() && body.groups.iter().all(has_turnout)) {
             let path = format!("{}.{}.meets.attendance", if body.kind == BodyKind::Cell { "cells" } else { "bodies" }, body.name);
             if self.document.is_edited(&path) {
-                self.warn(&path, "this changes nothing: every member has a `turnout`", "change that of their groups instead");
+                self.warn(
+                    &path,
+                    "this key has no effect: every member has a `turnout`",
+                    "change the `turnout` of their groups instead",
+                );
             }
         }
     }
@@ -109,16 +113,18 @@ impl Resolver<'_, '_> {
     fn check_group(&mut self, path: &str, name: &str, group: &GroupFile) {
         match group.count {
             Some(0) => {
-                let hint = "give it a `count` of at least 1, or take it out";
+                let hint = "give it a `count` of at least 1, or remove the group";
                 self.error_with(&format!("{path}.count"), format!("group `{name}` has nobody in it"), hint);
             }
             Some(count) if !group.members.is_empty() && group.members.len() != count as usize => {
-                let message = format!("expected {} parties, one for each row, found {count}", group.members.len());
-                self.error_with(&format!("{path}.count"), message, "leave `count` out: it follows from the rows");
+                let message = format!("expected {} members, one for each row, found {count}", group.members.len());
+                self.error_with(&format!("{path}.count"), message, "remove `count`: it is taken from the number of rows");
             }
             Some(_) => {}
             None if group.table.is_some() || !self.complete => {}
-            None => self.error_with(path, "missing key `count`", "say how many parties the group has, or list them in a `table`"),
+            None => {
+                self.error_with(path, "missing key `count`", "specify how many members the group has, or list them in a `table`")
+            }
         }
         self.check_members(name, group);
         self.check_fallbacks(path, group);
@@ -143,8 +149,8 @@ impl Resolver<'_, '_> {
         for (key, has_own) in own {
             let path = format!("{path}.{key}");
             if !group.members.is_empty() && group.members.iter().all(has_own) && self.document.is_edited(&path) {
-                let message = format!("this changes nothing: every member has `{key}` in a row of its own");
-                self.warn(&path, message, "change the rows, or leave their cells empty: an empty cell falls back to the group");
+                let message = format!("this key has no effect: every member has `{key}` in a row of its own");
+                self.warn(&path, message, "change the rows, or leave their cells empty: an empty cell uses the group's value");
             }
         }
     }
@@ -202,7 +208,7 @@ impl Resolver<'_, '_> {
                 (format!("expected at most {MOST_MONEY}, found {high}"), "use a larger unit of account")
             }
             _ => {
-                let found = "found a law that exceeds them in more than one run of a million";
+                let found = "found a distribution that exceeds this in more than one run in a million";
                 (format!("expected numbers up to {MOST_MONEY}, {found}"), "`uniform = [low, high]` keeps within its bounds")
             }
         };
@@ -224,14 +230,14 @@ impl Resolver<'_, '_> {
             self.error(&path, format!("expected at most {MOST_PLACES} decimals, found {decimals}"));
         }
         if group.members.iter().all(|row| row.tokens.is_none()) && self.complete {
-            let hint = "they tell how `tokens` in a `table` or in `members` are written: take `decimals` out";
-            self.warn(&path, "no row tells any tokens", hint);
+            let hint = "`decimals` only applies to `tokens` in a `table` or in `members`: remove it";
+            self.warn(&path, "no row has a value for `tokens`", hint);
         }
         let rows = group.members.iter().enumerate();
         let mut fractions = rows.filter_map(|(at, row)| Some((at, row, row.tokens.as_ref().filter(|held| !held.is_whole())?)));
         if let Some((at, row, held)) = fractions.next() {
             let message = format!("expected a whole number of the smallest unit, found `{held}`");
-            let hint = "take `decimals` out if tokens are told in votes";
+            let hint = "remove `decimals` if tokens are given in votes";
             self.error_in_row((name, at, row), "tokens", and_alike(message, fractions.count()), hint);
         }
     }
@@ -254,8 +260,9 @@ impl Resolver<'_, '_> {
             more => format!(", and {more} more are in two groups"),
         };
         let place = self.in_row(first, "name", "").place();
-        let message = format!("`{}` is a party of `{}` and another of `{}`, at {place}{more}", again.2.name, again.0, first.0);
-        let hint = "whoever is one person votes once for each: take one of the rows out, or tell the names apart";
+        let message =
+            format!("`{}` is listed as a member of both `{}` and `{}`, at {place}{more}", again.2.name, again.0, first.0);
+        let hint = "each row votes separately: remove one row if they are the same person, or use different names";
         let problem = self.in_row(again, "name", message).hint(hint).warning();
         self.problems.push(problem);
     }
@@ -305,7 +312,7 @@ impl Resolver<'_, '_> {
         if let Distribution::Fixed(value) = law {
             return self.error(path, format!("expected a number {range}, found {value}"));
         }
-        let message = format!("expected numbers {range}, found a law that can {fault}");
+        let message = format!("expected numbers {range}, found a distribution that can {fault}");
         self.error_with(path, message, "`uniform = [low, high]` keeps within its bounds");
     }
 }

@@ -18,18 +18,18 @@ impl Resolver<'_, '_> {
         let waiting = ("protest.withdrawal.shortest", protest.withdrawal.shortest, protest.withdrawal.longest);
         for (path, shortest, longest) in [("protest.shortest", protest.shortest, protest.longest), waiting] {
             if shortest.0 > longest.0 {
-                let message = format!("expected at most the longest of {longest}, found {shortest}");
+                let message = format!("expected at most `longest` ({longest}), found {shortest}");
                 self.error_with(path, message, "lower `shortest`, or raise `longest`");
             }
         }
         if self.file.exit.is_none() && self.complete {
-            let hint = "say under `[exit]` what leavers may claim";
-            self.error_with("protest", "those who protest leave in the end, and nobody may leave", hint);
+            let hint = "specify under `[exit]` what leaving members may claim";
+            self.error_with("protest", "a protest can end with members leaving, but the scenario has no right to leave", hint);
         }
         let held = |stage: &crate::scenario::file::StageFile| stage.timelock.as_ref().is_some_and(|lock| lock.held_by_protest);
         if self.complete && !self.file.decisions.0.iter().any(|(_, kind)| kind.route.iter().any(held)) {
             let hint = "give a `timelock` the key `held_by_protest = true`";
-            self.warn("protest", "a protest holds nothing back", hint);
+            self.warn("protest", "a protest delays no stage", hint);
         }
         let parts = |share: Ratio| share.floor_of(WHOLE) + u64::from(share.strictly_above().is_some());
         let mut ticks = |key: &str, length: Length| u64::from(self.clockwork.ticks(&format!("protest.{key}"), length).0);

@@ -88,14 +88,14 @@ impl Resolver<'_, '_> {
             self.error_with(
                 &format!("{path}.judging"),
                 "only objections of an `optimistic` or `consent` stage are judged",
-                "take `judging` out",
+                "remove `judging`",
             );
         }
         if stage.at == Some(AtFile::Meeting) && stage.vote.as_ref().is_some_and(|vote| vote.confirm.is_some()) {
             let message = "a meeting settles a vote at once, so it cannot have a confirmation period";
             self.error_with(&format!("{path}.at"), message, "remove `at`, or remove `confirm`");
         }
-        let any_number = "leave `at_a_time` out for any number";
+        let any_number = "omit `at_a_time` for no limit";
         self.at_least_one(&format!("{path}.at_a_time"), "at a time", stage.at_a_time, any_number);
         Stage {
             name: text::name(stage.name.as_deref().unwrap_or_default()),
@@ -132,7 +132,7 @@ impl Resolver<'_, '_> {
             && above >= at_most
         {
             let message = format!("no cost is above {} and at most {}", above.major(), at_most.major());
-            self.error_with(&format!("{path}.when"), message, "the stage would never apply: swap the two, or take one out");
+            self.error_with(&format!("{path}.when"), message, "the stage would never apply: swap the two, or remove one");
         }
         Guard { cost_above, cost_at_most, only_escalated: stage.only.is_some() }
     }
@@ -189,13 +189,13 @@ impl Resolver<'_, '_> {
             let message = format!("expected a `period`, or a body that meets, found neither for `{body}`");
             self.error_with(&format!("{path}.vote"), message, format!("add `period = \"7 days\"`, or `meets` to `{body}`"));
         } else if has_no_end && stage.at == Some(AtFile::AnyDay) {
-            let hint = "add `period = \"7 days\"` to the vote, or take `at` out";
-            self.error_with(&format!("{path}.at"), "a vote without a `period` ends at a meeting only", hint);
+            let hint = "add `period = \"7 days\"` to the vote, or remove `at`";
+            self.error_with(&format!("{path}.at"), "a vote without a `period` can only end at a meeting", hint);
         } else if stage.at == Some(AtFile::Meeting) && !meets {
             self.error_with(
                 &format!("{path}.at"),
                 format!("`{body}` does not meet"),
-                "take `at` out, or say when the body `meets`",
+                "remove `at`, or specify when the body `meets`",
             );
         }
     }
@@ -206,7 +206,7 @@ impl Resolver<'_, '_> {
                 let name = stage.name.as_deref().unwrap_or_default();
                 let hint = "escalations and edits find a stage by its name";
                 // The path goes by number: by name it would lead to the first of the two.
-                self.error_with(&format!("{path}.{i}.name"), format!("a stage before is called `{name}` too"), hint);
+                self.error_with(&format!("{path}.{i}.name"), format!("an earlier stage is also called `{name}`"), hint);
             }
         }
     }
@@ -216,7 +216,7 @@ impl Resolver<'_, '_> {
             let called =
                 |other: &Stage| endings(other).iter().any(|next| matches!(next, Next::Escalate(target) if target.idx() == i));
             if stage.guard.only_escalated && !route.iter().any(called) {
-                let message = format!("stage `{}` is never entered: no ending escalates to it", stage.name);
+                let message = format!("stage `{}` is never entered: no stage escalates to it", stage.name);
                 let hint = format!("add `on_block = {{ escalate = \"{}\" }}` to another stage", stage.name);
                 self.report([Defect::new(Flaw::UnreachableStage, format!("{path}.{i}.only"), message, hint)]);
             }
@@ -232,8 +232,8 @@ impl Resolver<'_, '_> {
                     && reaches(route, target.idx(), i)
                 {
                     let message =
-                        format!("a proposal can go round for ever between `{}` and `{}`", stage.name, route[target.idx()].name);
-                    let hint = "let one of the endings `reject`, or `revise` a limited number of times";
+                        format!("a proposal can loop for ever between `{}` and `{}`", stage.name, route[target.idx()].name);
+                    let hint = "set one of these outcomes to `reject`, or to `revise` with a limit";
                     self.error_with(&format!("{path}.{i}.{key}"), message, hint);
                 }
             }

@@ -17,13 +17,13 @@ pub fn too_large(document: &Document, file: &ScenarioFile, scenario: &Scenario) 
         let (dates, metrics) = (demand.dates, demand.dated);
         let message =
             format!("expected at most {MOST_VALUES} values at reporting dates, found {dates} dates of {metrics} metrics");
-        return Some(document.at("report_every", message).hint("make the time between two dates longer"));
+        return Some(document.at("report_every", message).hint("make the reporting interval longer"));
     }
     if demand.proposals() > MOST_IDEAS {
         let stream = most_ideas(demand);
         let all = in_digits(demand.proposals().round());
-        let message = format!("expected a run of at most {MOST_IDEAS} ideas, found {all}, most of them from here");
-        return Some(document.at(&stream.path, message).hint("let fewer come, or make the horizon shorter"));
+        let message = format!("expected a run of at most {MOST_IDEAS} proposals, found {all}, most of them from this key");
+        return Some(document.at(&stream.path, message).hint("lower the rate, or make the horizon shorter"));
     }
     let bytes = demand.bytes();
     if bytes <= MOST_MEMORY {
@@ -31,12 +31,15 @@ pub fn too_large(document: &Document, file: &ScenarioFile, scenario: &Scenario) 
     }
     let Key { path, number, what, memory } = largest(demand, scenario);
     let limit = in_bytes(MOST_MEMORY);
-    let message =
-        format!("expected a run of at most {limit} of memory, found one of {}: {} {what}", in_bytes(bytes), in_digits(number));
+    let message = format!(
+        "expected a run that needs at most {limit} of memory, found one that needs {}: {} {what}",
+        in_bytes(bytes),
+        in_digits(number)
+    );
     let left = 1.0 - (bytes - MOST_MEMORY) / memory;
     let hint = match rounded_down(number * left) {
         fits if fits >= 1.0 && number < 1e15 => format!("about {fits} would fit"),
-        _ => "make this smaller, and what else is large in this scenario".to_owned(),
+        _ => "reduce this value and the other large values in this scenario".to_owned(),
     };
     Some(document.at(&path, message).hint(hint))
 }
@@ -61,7 +64,7 @@ fn largest(demand: &Demand, scenario: &Scenario) -> Key {
         return Key {
             path: path_of(scenario, group, place),
             number: f64::from(group.count),
-            what: format!("parties in `{}`", group.name),
+            what: format!("members in `{}`", group.name),
             memory,
         };
     }

@@ -98,7 +98,7 @@ impl Resolver<'_, '_> {
             self.error_with(&format!("{path}.weight.mixed"), "expected shares that add up to 1", hint);
         }
         if self.complete && basis.reads(Measure::Reputation) && self.file.reputation.is_none() {
-            let hint = "say under `[reputation]` how it is earned";
+            let hint = "specify under `[reputation]` how it is earned";
             self.error_with(&format!("{path}.weight"), "nobody earns any reputation in this scenario", hint);
         }
     }

@@ -40,7 +40,7 @@ impl Resolver<'_, '_> {
             Some(votes) => *votes = Weight(votes.0.div_ceil(Grain::default().per_hundredth / self.grain.per_hundredth)),
             None => {
                 let message = "expected shares of weight here, found a number of votes";
-                let hint = "so much is held, or so finely, that weight is not counted in votes: write a share, and no `rounding`";
+                let hint = "the holdings are too large or too precise to be counted in votes: write a share, without `rounding`";
                 self.error_with(&format!("{path}.{key}"), message, hint);
             }
         }
@@ -57,14 +57,14 @@ impl Resolver<'_, '_> {
                 continue;
             }
             let so = match (basis, mechanism.asks()) {
-                (Basis::Mixed(_), _) => "that part counts for nobody",
+                (Basis::Mixed(_), _) => "that part of the weight is zero for everybody",
                 (_, Asks::Objection) if !mechanism.counts_weight() => "only seats count",
                 (_, Asks::Objection) => "no objection counts",
                 (_, Asks::Nothing) => "nobody counts",
                 (_, Asks::Ballot | Asks::Consent | Asks::Choice(_)) => "nothing can pass",
             };
-            let message = format!("votes are weighed by {what}, and nobody in `{}` has any: {so}", body.name);
-            let hint = format!("give a group there `{key}`, or write `weight = \"per_seat\"`");
+            let message = format!("votes are weighted by {what}, and nobody in `{}` has any: {so}", body.name);
+            let hint = format!("give `{key}` to a group in that body, or write `weight = \"per_seat\"`");
             self.report([Defect::new(Flaw::UnheldWeight, format!("{path}.weight"), message, hint)]);
         }
     }

@@ -109,7 +109,7 @@ impl Resolver<'_, '_> {
         let body = &stream.body;
         let seated = self.file.people.0.iter().any(|(_, people)| people.seats.contains(body)) || self.names.cells.contains(body);
         if self.complete && !seated && self.names.bodies.contains(body) {
-            let message = format!("nobody can bring `{name}` forward: body `{body}` has no seats");
+            let message = format!("nobody can submit proposals for `{name}`: body `{body}` has no seats");
             self.error_with(&format!("{path}.body"), message, format!("give a group `seats = [\"{body}\"]`"));
         }
     }
@@ -120,7 +120,7 @@ impl Resolver<'_, '_> {
         }
         for (i, (name, _)) in self.file.decisions.0.iter().enumerate() {
             if !sources.iter().any(|source| source.kind.idx() == i) {
-                let hint = "give a cell's work this `kind`, or bring it forward under `[proposals.NAME]`";
+                let hint = "give a cell's work this `kind`, or add a stream for it under `[proposals.NAME]`";
                 let message = format!("nothing of kind `{name}` is ever proposed");
                 self.report([Defect::new(Flaw::UnreachableStage, format!("decisions.{name}"), message, hint)]);
             }

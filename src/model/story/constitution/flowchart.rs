@@ -97,7 +97,7 @@ impl Clerk<'_> {
                 None if idx == 0 => format!("Request: {}", self.scenario.called(name)),
                 None => "Accepted".to_owned(),
             };
-            let idle = if outlets.is_empty() { " Nothing comes here." } else { "" };
+            let idle = if outlets.is_empty() { " No request reaches this step." } else { "" };
             let text = stage.map_or_else(String::new, |stage| self.gist(stage) + idle);
             Station { title, text, arrows: self.arrows(idx, stage, outlets, &tops) }
         };

@@ -91,7 +91,7 @@ impl Clerk<'_> {
             (false, false) => format!("the {name} consists of {}", list(&groups)),
         };
         let budget = scenario.cells.iter().find(|cell| cell.body == id).and_then(|cell| cell.budget).map(|budget| {
-            Prose::of(format!("its budget is filled up to {} every {}", self.money(budget.amount), budget.every))
+            Prose::of(format!("its budget is topped up to {} every {}", self.money(budget.amount), budget.every))
                 .and("what it decides alone is paid from that budget if it fits, and otherwise from the free money")
         });
         Prose::of(seats)

@@ -79,7 +79,7 @@ impl Clerk<'_> {
             _ => format!("{word} {}", length(clock, time)),
         };
         let soonest = Prose::of(match best {
-            None => "the clocks never let a request be accepted".to_owned(),
+            None => "the time limits do not allow any request to be accepted".to_owned(),
             Some(Ticks(0)) => "at best a request is accepted on the day it is made".to_owned(),
             Some(best) => format!("at best a request is accepted {}", when("after", best)),
         });

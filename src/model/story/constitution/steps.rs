@@ -164,7 +164,7 @@ impl Clerk<'_> {
             None if proposers.iter().any(meets) => format!("at their next meeting or, if they hold none, after {takes}"),
             None | Some(_) => format!("after {takes}"),
         };
-        let bond = format!("an objector puts down {}, and loses it if judges dismiss the objection", self.money(rule.bond()));
+        let bond = format!("an objector deposits {}, and loses it if judges dismiss the objection", self.money(rule.bond()));
         Prose::default()
             .and_any(grounds)
             .and_if(!tests.is_empty(), format!("unless money is being diverted, an objection must show {}", list(&tests)))
@@ -186,7 +186,7 @@ impl Clerk<'_> {
         let case = case.strip_prefix("it ").map_or_else(|| case.to_owned(), |rest| format!("the request {rest}"));
         let then = |what: &str| Prose::of(format!("if {case}, {what}"));
         match next {
-            Next::Continue => (ending != Ending::Pass).then(|| then("it goes on all the same")),
+            Next::Continue => (ending != Ending::Pass).then(|| then("it continues anyway")),
             Next::Reject => (ending == Ending::Pass).then(|| then("it goes no further and is rejected")),
             Next::Escalate(to) => Some(then(&format!("it is referred to step {}", to.idx() + 1))),
             Next::Revise { at_most, takes, last } => {
