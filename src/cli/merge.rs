@@ -13,17 +13,17 @@ Examples:
   folkmoot new --experiment window.toml
   folkmoot sweep window.toml --shard 0/2
   folkmoot sweep window.toml --shard 1/2
-  folkmoot merge output/window/shards/* --out joined   parts named one by one, from any place
-  folkmoot merge output/window                         all parts in output/window/shards
+  folkmoot merge output/window/shards/* --out joined   shards listed one by one, from any folder
+  folkmoot merge output/window                         all shards in output/window/shards
 
-The results are those of the sweep without parts, byte for byte. What is missing is named, with the
-line that runs it.";
+The results are byte for byte those of an unsharded sweep. If a shard is missing, the error names it and
+gives the command that runs it.";
 
-/// Put the parts of a sweep together
+/// Combine the shards of a sweep into one result folder
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Args {
-    /// Folders of parts, or a folder that holds them under shards/
+    /// Shard folders, or a folder that contains them under shards/
     #[arg(required = true, value_name = "DIR")]
     folders: Vec<PathBuf>,
     /// Result folder [default: the first DIR]
@@ -31,7 +31,7 @@ pub struct Args {
     out: Option<PathBuf>,
     #[command(flatten)]
     filling: FolderArgs,
-    /// Print one JSON object instead of words, as `sweep` does
+    /// Print one JSON object instead of text, as `sweep` does
     #[arg(long)]
     pub json: bool,
 }

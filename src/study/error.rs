@@ -34,7 +34,7 @@ pub enum Error {
         source: io::Error,
     },
     /// A picture could not be drawn.
-    #[error("could not draw a picture: {0}")]
+    #[error("could not draw a plot: {0}")]
     Picture(String),
 }
 

@@ -49,7 +49,7 @@ fn a_planted_box_comes_out_in_a_sentence() {
     let text = stdout(&done);
     let first = text.lines().next().unwrap_or_default();
     assert!(first.starts_with("harm_passed_share > 50% in ") && first.contains(" % of runs with attention below 0.3"), "{first}");
-    assert!(first.contains(" and window at most 5 days (") && first.ends_with("100 % of such runs are there."), "{first}");
+    assert!(first.contains(" and window at most 5 days (") && first.ends_with("this box covers 100 % of the cases."), "{first}");
     for part in [
         "Box 1: attention below 0.3",
         "Tree, share of runs with harm_passed_share > 50%",
@@ -86,7 +86,7 @@ fn tables_and_picture_say_the_same_and_are_those_of_the_last_search() {
     assert_eq!((code(&again), read("table/boxes.csv")), (0, boxes.clone()));
     // Luck alone is no box.
     let noise = place.folkmoot(&["discover", "table", "--where", "harm_passed_share > 50%", "--inputs", "quorum"]);
-    assert!(stdout(&noise).contains("and no box: nothing here tells where"), "{}", stdout(&noise));
+    assert!(stdout(&noise).contains("No box was found: no region of the inputs"), "{}", stdout(&noise));
     assert_eq!(read("table/boxes.csv").lines().count(), 1);
     assert!(!place.path("table/plots/boxes.svg").exists() && !place.path("table/plots/boxes.png").exists());
 }
@@ -107,9 +107,9 @@ fn luck_alone_is_said_to_be_luck() {
     assert_eq!(code(&done), 0, "{}", stderr(&done));
     let text = stdout(&done);
     for part in [
-        "of 500 runs, and no box: nothing here tells where, better than chance does.",
-        "No box: the best that peeling finds is no better than what it finds in shuffled results (p = ",
-        "no parting of the points is better than chance",
+        "of 500 runs. No box was found: no region of the inputs has significantly more cases.",
+        "No box: the best box that peeling finds is no better than those in permuted results (p = ",
+        "no split of the points is significant",
     ] {
         assert!(text.contains(part), "`{part}` in\n{text}");
     }

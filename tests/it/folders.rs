@@ -366,7 +366,7 @@ fn a_short_line_and_counts_that_cannot_be_are_told_with_their_place() {
     let done = place.folkmoot(&["summarize", "run"]);
     assert!(
         code(&done) == 2
-            && stderr(&done).contains("expected 2 runs and 0 that failed, as manifest.json says, found 3 runs and 0"),
+            && stderr(&done).contains("expected 2 runs and 0 that failed, as recorded in manifest.json, found 3 runs and 0"),
         "{}",
         stderr(&done)
     );
@@ -425,7 +425,7 @@ fn tables_that_say_different_levers_are_refused_whichever_was_changed() {
         write(&place, name, &swap(&before));
         let done = place.folkmoot(&["summarize", "swept"]);
         let said = stderr(&done);
-        assert!(code(&done) == 2 && said.contains("` in line 2 as `") && said.contains("as points.csv says of"), "{said}");
+        assert!(code(&done) == 2 && said.contains("` in line 2 as `") && said.contains("as in points.csv for"), "{said}");
         write(&place, name, &before);
     }
     works(&place, &["summarize", "swept"]);

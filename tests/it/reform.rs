@@ -62,7 +62,10 @@ fn what_is_no_clear_help_is_no_rival_of_the_best() {
     let path = fs::canonicalize("scenarios/partnership.toml").expect("a shipped scenario");
     let said = stdout(&Place::new().folkmoot(&["sensitivity", &path.to_string_lossy(), "--rules", "--replicates", "10"]));
     let parts: Vec<String> = said.split("\n\n").map(|part| part.split_whitespace().collect::<Vec<&str>>().join(" ")).collect();
-    let rivals = parts[0].split(". ").find(|sentence| sentence.contains("may do as well")).unwrap_or_default();
-    assert!(said.starts_with("This holds against the attack in the file") && said.contains("thefts included"), "{said}");
-    assert!(parts.iter().filter(|part| part.contains("No clear help")).all(|part| !rivals.contains(&part[..1])), "{said}");
+    let rivals = parts[0].split(". ").find(|sentence| sentence.contains("may be as good")).unwrap_or_default();
+    assert!(said.starts_with("This applies to the attack in the scenario") && said.contains("thefts included"), "{said}");
+    assert!(
+        parts.iter().filter(|part| part.contains("No significant improvement")).all(|part| !rivals.contains(&part[..1])),
+        "{said}"
+    );
 }

@@ -81,7 +81,7 @@ fn an_experiment_is_swept_and_its_effects_are_those_of_its_tables() {
     let text = told(&place, &["what.toml"]);
     let first = text.lines().next().expect("it says something");
     assert!(first.starts_with("harm_passed_share depends most on ") && first.contains(" points over its range ("), "{first}");
-    for part in ["What matters?", "Morris screening: 6 walks over 3 inputs; ", "mu*", "Dice make "] {
+    for part in ["What matters?", "Morris screening: 6 walks over 3 inputs; ", "mu*", "Simulation noise accounts for "] {
         assert!(text.contains(part), "`{part}` in\n{text}");
     }
     // By hand: rows in walks of four; the context goes up or down by half its range where its value changes.
@@ -189,7 +189,7 @@ fn an_axis_that_repeats_another_is_named_and_blanks_nothing() {
                   [\"strategic_partners.context\", \"strategic_partners.context\"] }\n";
     let place = place(&(three("{ latin_hypercube = { samples = 60 } }") + linked));
     let text = told(&place, &["what.toml"]);
-    let warning = "warning: strategic_partners.context and domain_expert.context move together: ";
+    let warning = "warning: strategic_partners.context and domain_expert.context vary together: ";
     assert_eq!(text.matches(warning).count(), 1, "{text}");
     let found = estimates(&place, "output/what");
     let of = |input: &str, measure: &str| found.get(&["harm_passed_share", input, measure].map(str::to_owned)).copied();
@@ -234,7 +234,7 @@ fn a_small_effect_that_is_sure_is_told_by_its_rank_correlation() {
     let of = |measure: &str| found[&["delay_p90_days", SEATS, measure].map(str::to_owned)];
     assert!(of("pawn") < of("floor") && of("prcc") > of("prcc_floor"), "{text}");
     let first = text.lines().next().expect("there are lines");
-    assert!(first.ends_with("; then on objections.seats; 1 of 3 inputs is not told from chance"), "{first}");
+    assert!(first.ends_with("; then on objections.seats; 1 of 3 inputs has no significant effect"), "{first}");
 }
 
 #[test]
@@ -366,7 +366,7 @@ fn too_few_rows_and_designs_with_gaps_are_refused() {
     write(&place, "", &format!("{both}{}", three("{ morris = { walks = 4 } }")));
     let output = place.folkmoot(&["sensitivity", "what.toml", "--out", "both", "--replicates", "1"]);
     assert!(
-        stderr(&output).starts_with("error: expected one design of walks or blocks, found a design for levers and"),
+        stderr(&output).starts_with("error: expected a single Morris or Saltelli design, found a design for levers and"),
         "{}",
         stderr(&output)
     );
@@ -403,8 +403,9 @@ fn a_scenario_is_told_what_it_hangs_on_that_nobody_set() {
     let args = ["small.toml", "--replicates", "6", "--metric", "harm_passed_share,delay_p90_days"];
     let text = told(&place, &args);
     let first = text.lines().next().expect("it says something");
-    assert!(first.starts_with("harm_passed_share hangs "), "{first}");
-    assert!(text.contains("change none of these in any run: ") && text.contains("* is told from chance"), "{text}");
+    assert!(first.starts_with("harm_passed_share depends "), "{first}");
+    let unwrapped = text.split_whitespace().collect::<Vec<&str>>().join(" ");
+    assert!(text.contains("change none of these metrics in any run: ") && unwrapped.contains("* significant at 95 %"), "{text}");
     let rows = table(&place, "output/small-assumptions/sensitivity.csv");
     assert!(rows.iter().all(|row| row[1] != "people.lead_funder.pledge"), "its author set it");
     // By hand: the difference is that of two runs.

@@ -185,7 +185,7 @@ fn a_column_with_more_words_than_numbers_is_there_and_its_words_are_told() {
         let place = foreign(&runs.replace("never", nothing), points);
         assert_eq!(object(&place, &["foreign", "--metric", "day"])["settings"][0]["metrics"]["day"]["n"], 1);
         let done = place.folkmoot(&["summarize", "foreign", "--metric", "name"]);
-        assert!(stderr(&done).starts_with("error: expected a number of `name`, found `x` in line 2"), "{}", stderr(&done));
+        assert!(stderr(&done).starts_with("error: expected a number in `name`, found `x` in line 2"), "{}", stderr(&done));
         let done = place.folkmoot(&["summarize", "foreign", "--metric", "window"]);
         assert!(stderr(&done).contains("found the axis `window`"), "{}", stderr(&done));
     }
@@ -408,7 +408,7 @@ fn the_best_on_average_may_regret_more_than_another() {
         }
     }
     let words = stdout(&place.folkmoot(&["summarize", "foreign", "--worlds", "world"]));
-    assert!(words.contains("Least regret: rule = careful, never more than 4.00 days behind the best of a world."), "{words}");
+    assert!(words.contains("Least regret: rule = careful, at most 4.00 days behind the best setting in any world."), "{words}");
 }
 
 #[test]

@@ -183,7 +183,11 @@ fn parts_of_many_rows_put_together_are_the_whole() {
     let (last, _) = text.trim_end().rsplit_once('\n').expect("there are several");
     fs::write(&rows, format!("{last}\n")).expect("it can be written");
     let output = place.folkmoot(&["merge", "parts", "--out", "again"]);
-    assert!(code(&output) == 2 && stderr(&output).contains("found part 1/3, which was changed since\n"), "{}", stderr(&output));
+    assert!(
+        code(&output) == 2 && stderr(&output).contains("found shard 1/3, which was changed since it was written\n"),
+        "{}",
+        stderr(&output)
+    );
 }
 
 #[test]
@@ -236,9 +240,9 @@ fn a_part_that_is_missing_is_named_with_the_line_that_runs_it() {
     write(&place, "replicates = 12", &format!("\"{WINDOW}\" = [\"24 hours\"]\n"));
     place.folkmoot(&["sweep", "what.toml", "--out", "parts", "--shard", "1/2"]);
     let output = place.folkmoot(&["merge", "parts"]);
-    assert!(stderr(&output).contains("found a part of another\n  --> parts/shards/1-of-2\n"), "{}", stderr(&output));
+    assert!(stderr(&output).contains("found a shard of another sweep\n  --> parts/shards/1-of-2\n"), "{}", stderr(&output));
     let fourth = place.folkmoot(&["sweep", "what.toml", "--shard", "2/2"]);
-    assert!(stderr(&fourth).contains("expected `0/2` to `1/2`, as parts count from 0"), "{}", stderr(&fourth));
+    assert!(stderr(&fourth).contains("expected `0/2` to `1/2`, as shards count from 0"), "{}", stderr(&fourth));
 }
 
 #[test]
@@ -740,7 +744,7 @@ fn sampled_levers_get_no_credit_for_each_other() {
     swept(&place, "sampled", &[]);
     let done = stdout(&place.folkmoot(&["summarize", "sampled", "--by", "people.core.context", "--metric", "delay_p90_days"]));
     assert!(
-        done.contains("no setting can be told from the best") && done.contains("means over draws of the other levers"),
+        done.contains("no setting can be told from the best") && done.contains("mean over draws of the other levers"),
         "{done}"
     );
 }
@@ -769,7 +773,7 @@ fn a_part_that_is_taken_out_has_nothing_to_vary_and_stands_beside_the_others() {
     let cells: Vec<&str> = points[1..].iter().map(|row| &row[13..]).collect();
     assert_eq!(cells, ["none,none", "unchanged,1", "unchanged,2"]);
     let told = stdout(&place.folkmoot(&["summarize", "control", "--by", SEATS, "--metric", "delay_p90_days"]));
-    assert!(told.contains("3 settings of seats, 12 runs") && !told.contains("no common run"), "{told}");
+    assert!(told.contains("3 settings of seats, 12 runs") && !told.contains("no paired runs"), "{told}");
 }
 
 #[test]

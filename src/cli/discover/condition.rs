@@ -47,7 +47,7 @@ impl Condition {
     pub fn parse(text: &str, place: &str, metrics: &[(&str, Option<Unit>)]) -> Result<Condition, Failure> {
         if text.len() > LONGEST {
             let (found, expected) = (format!("one of {}", text.len()), format!("a comparison of at most {LONGEST} bytes"));
-            let hint = "put one metric, a sign and a number, as in `drained_share > 10%`";
+            let hint = "write one metric, an operator and a number, as in `drained_share > 10%`";
             return Err(Failure::wrong(place, &found, &expected, hint));
         }
         let wrong = |span: Range<usize>, message: &str, hint: &str| {
@@ -62,7 +62,7 @@ impl Condition {
         let Some(metric) = metrics.iter().position(|(known, _)| *known == id) else {
             let known: Vec<&str> = metrics.iter().map(|(id, _)| *id).collect();
             let near = nearest_or_all(id, &known).filter(|hint| hint.starts_with("did"));
-            let otherwise = "`columns.csv` of a folder and `folkmoot metrics` list them, on the left goes one";
+            let otherwise = "start with a metric id; `folkmoot metrics` and the folder's `columns.csv` list them";
             let message = format!("there is no metric `{id}`");
             return Err(wrong(span(text, id, 0), &message, near.as_deref().unwrap_or(otherwise)));
         };
@@ -70,7 +70,7 @@ impl Condition {
         if let Some(hint) = plainly(word).filter(|_| matches!(unit, Some(Unit::Money | Unit::Count)) && has_two_meanings(word)) {
             return Err(wrong(
                 span(text, word, at + sign.len()),
-                &format!("expected a number with one meaning, found `{word}`"),
+                &format!("expected an unambiguous number, found `{word}`"),
                 &hint,
             ));
         }
@@ -123,7 +123,7 @@ fn wanted(unit: Option<Unit>) -> (&'static str, &'static str) {
         Some(Unit::YesNo) => ("`yes` or `no`", "for example `captured = yes`"),
         Some(Unit::Days) => ("a length of time", "write it as `7 days`; a number alone is days"),
         Some(Unit::Hours) => ("a length of time", "write it as `36 hours`; a number alone is hours"),
-        _ => ("a number", "the metric has no unit that could be written behind it"),
+        _ => ("a number", "this metric takes a plain number, without a unit"),
     }
 }
 

@@ -30,62 +30,64 @@ Examples:
   folkmoot discover sample --where 'delay_p90_days > 2 weeks' --density 80%
   folkmoot discover sample --where 'harm_passed_share >= 60%' --alpha 2% --hold-out 0
 
-A sweep whose axes are sampled (random, latin_hypercube, sobol) over many points tells most. Levers and
-worlds are searched alike; an axis of words or rules works too, by taking values out.
+Works best on a sweep with many sampled points (random, latin_hypercube, sobol). Levers and worlds are
+searched alike. A categorical axis (words or rules) is restricted by removing values.
 
-It peels a little (--alpha) off one side of one input after another, keeps what makes the rest denser, and
-pastes back at the end (PRIM, as EMA Workbench does). Coverage: the share of all cases that are inside;
-density: the share of runs inside that are cases; mass: the share of runs inside. Of the boxes on the way
-the one with the best balance (harmonic mean) of coverage and density is taken, or with --density the
-largest so dense. Limits that are no better than chance (p > 5 %; quasi-p values, or by shuffling points
-that have several runs) are dropped. A box only counts if fewer than 5 % of 199 shuffles of what came out
-give one that stands out as much; where there is none, it says so. 30 % of points (--hold-out) are not
-searched: what they say of the box is what to believe. Further boxes are searched without the points of
-those before. The tree parts the points at most three times; a parting must beat shuffled points too.
+The method is PRIM, as in EMA Workbench. Each step peels a small share of the runs (--alpha) off the side of
+an input that most increases the density; a final pasting phase widens the box again. Coverage is the share of
+all cases that are inside the box, density the share of runs inside that are cases, and mass the share of all
+runs that are inside. The box with the highest harmonic mean of coverage and density is chosen, or with
+--density the largest box that is at least that dense.
 
-Writes boxes.csv (a row per box and limit), peeling.csv (the way to each) and plots/boxes.svg and .png
-into DIR; they replace those of an earlier search.
+Limits that are not significant are dropped (p > 5 %; quasi-p values, or a permutation test if points have
+several runs). A box is reported only if fewer than 5 % of 199 permutations of the outcomes give one as
+distinct; otherwise the report states that there is none. 30 % of the points (--hold-out) are held out of the
+search, and give the unbiased estimate of a box's quality. Each further box is searched for without the points
+of earlier boxes. The tree has at most three levels of splits, and each split must pass a permutation test.
+
+Writes boxes.csv (a row per box and limit), peeling.csv (the peeling trajectory of each box) and
+plots/boxes.svg and .png into DIR, replacing those of an earlier search.
 
 With --json one object:
   {name, where, runs, cases, points, points_held_back, p, boxes: [{words, coverage, density, mass, runs, cases,
    p, held_back: {points, runs, cases, density, low, high, coverage}, limits: [{path, low, high, values, p,
    density_without}]}], tree: {runs, cases, input, p, ways: [{values or low/high, node}]}};
-`p` of the whole is that of the last search; or {error: {place, found, expected, hint}}.";
+the top-level `p` is that of the last search; or {error: {place, found, expected, hint}}.";
 
-/// Find the rules and worlds in which something happens: boxes in a sentence, and a shallow tree
+/// Find the settings and worlds in which a condition holds (scenario discovery)
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Args {
     /// The result folder of a sweep
     #[arg(value_name = "DIR")]
     folder: PathBuf,
-    /// What counts as a case
+    /// The condition that defines a case
     #[arg(long = "where", value_name = "METRIC > VALUE")]
     condition: String,
-    /// Axes that are searched [default: all that vary]
+    /// Axes to search [default: all that vary]
     #[arg(long, value_name = "PATH,...", value_delimiter = ',')]
     inputs: Vec<String>,
-    /// Share of the runs that one step takes off
+    /// Share of the runs that each peeling step removes
     #[arg(long, value_name = "SHARE", default_value = "5%", value_parser = share)]
     alpha: f64,
-    /// Share of all runs that a box holds at least
+    /// Minimum share of all runs in a box
     #[arg(long, value_name = "SHARE", default_value = "5%", value_parser = share)]
     min_mass: f64,
-    /// Take the largest box of at least this density
+    /// Choose the largest box with at least this density
     #[arg(long, value_name = "SHARE", value_parser = share)]
     density: Option<f64>,
-    /// Boxes at most
+    /// Maximum number of boxes
     #[arg(long, value_name = "N", default_value_t = 3)]
     boxes: usize,
-    /// Share of points that are held back from the search
+    /// Share of points to hold out of the search, for validation
     #[arg(long, value_name = "SHARE", default_value = "30%", value_parser = share)]
     hold_out: f64,
-    /// Root of the shuffles
+    /// Seed for the permutations and the hold-out set
     #[arg(long, value_name = "S", default_value_t = 1)]
     seed: u64,
     #[command(flatten)]
     plots: super::plots::PlotsArgs,
-    /// Print one JSON object instead of words
+    /// Print one JSON object instead of text
     #[arg(long)]
     pub json: bool,
 }
@@ -165,7 +167,7 @@ fn alpha(share: f64) -> Result<f64, Failure> {
     if (0.001..=0.5).contains(&share) {
         return Ok(share);
     }
-    let hint = "one step takes off a little: 5 % is usual, 2 % is more patient";
+    let hint = "each step removes a small share of the runs: 5 % is usual, 2 % searches more finely";
     Err(Failure::wrong("--alpha", &format!("{} %", 100.0 * share), "a share between 0.1 % and 50 %", hint))
 }
 
@@ -192,13 +194,13 @@ fn refuse_all_or_none(tables: &Tables, condition: &Condition, values: &[Option<f
     }
     let expected = "a condition that some runs meet and others do not";
     if known.is_empty() {
-        return Err(Failure::wrong("--where", &format!("no run with a value of `{id}`"), expected, "take another metric"));
+        return Err(Failure::wrong("--where", &format!("no run with a value of `{id}`"), expected, "choose another metric"));
     }
     let found = if cases == 0 { format!("none of {} runs", known.len()) } else { format!("all {} runs", known.len()) };
     known.sort_by(f64::total_cmp);
     let unit = tables.metrics[condition.metric].unit;
     let [low, middle, high] = [0, known.len() / 2, known.len() - 1].map(|at| full(unit, known[at]));
-    let hint = format!("here `{id}` lies between {low} and {high}, and half of the runs are below {middle}");
+    let hint = format!("in these results `{id}` ranges from {low} to {high}, with a median of {middle}");
     Err(Failure::wrong("--where", &found, expected, &hint))
 }
 

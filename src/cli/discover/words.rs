@@ -14,7 +14,7 @@ pub fn of(report: &Report) -> String {
     text += &ending(report);
     text += &format!("\nTree, share of runs with {}\n", report.condition.shown);
     if report.tree.parting.is_none() {
-        text += "  no parting of the points is better than chance\n";
+        text += "  no split of the points is significant\n";
     } else {
         branches(report, report.tree, "  ", &mut text);
     }
@@ -32,15 +32,17 @@ fn finding(report: &Report) -> String {
     let everywhere = percent(report.all.density());
     let Some(found) = report.found.boxes.first() else {
         return format!(
-            "{condition} in {everywhere} of {} runs, and no box: nothing here tells where, better than chance does.",
+            "{condition} in {everywhere} of {} runs. No box was found: no region of the inputs has significantly \
+                 more cases.",
             report.all.runs
         );
     };
     let words = inputs::bounds(report.tables, &report.searched.axes, &found.bounds, short);
     let held =
-        found.held.as_ref().map_or_else(String::new, |held| format!(" ({} of those held back)", percent(held.inside.density())));
+        found.held.as_ref().map_or_else(String::new, |held| format!(" ({} in the hold-out set)", percent(held.inside.density())));
     format!(
-        "{condition} in {} of runs with {words}{held}, against {everywhere} of all {} runs; {} of such runs are there.",
+        "{condition} in {} of runs with {words}{held}, against {everywhere} of all {} runs; this box covers {} of \
+             the cases.",
         percent(Some(found.step.density)),
         report.all.runs,
         percent(Some(found.step.coverage)),
@@ -52,8 +54,8 @@ fn basis(report: &Report) -> String {
     let names: Vec<&str> = report.searched.axes.iter().map(|&axis| report.tables.axes[axis].short.as_str()).collect();
     let mut text = format!("{}: {} points over {}", report.tables.about.name, cases.len(), names.join(", "));
     text += &match report.n_back {
-        0 => ", all of them searched: too few to hold any back, or none asked for.".to_owned(),
-        back => format!("; {back} were held back, the others searched."),
+        0 => ", all of them searched: a hold-out set was not requested, or there are too few points for one.".to_owned(),
+        back => format!("; {back} were held out, the others searched."),
     };
     if report.searched.absent > 0 {
         text += &format!(" {} runs have no value and are left out.", report.searched.absent);
@@ -66,18 +68,18 @@ fn one(report: &Report, at: usize, found: &FinalBox) -> String {
     let step = &found.step;
     let mut text = format!("\nBox {}: {}\n", at + 1, inputs::bounds(tables, axes, &found.bounds, short));
     let held = found.held.as_ref();
-    let after = if at == 0 { "" } else { ", of what the boxes before leave" };
+    let after = if at == 0 { "" } else { ", not counting those in earlier boxes" };
     let density = held.map_or_else(String::new, |held| {
         let interval = held.interval(&report.searched.cases, 0.95);
         let interval = interval.map(|interval| format!(", {:.0} to {:.0}", 100.0 * interval.low, 100.0 * interval.high));
-        format!("held back: {}{}", percent(held.inside.density()), interval.unwrap_or_default())
+        format!("held out: {}{}", percent(held.inside.density()), interval.unwrap_or_default())
     });
-    let coverage = held.map_or_else(String::new, |held| format!("held back: {}", percent(held.coverage())));
+    let coverage = held.map_or_else(String::new, |held| format!("held out: {}", percent(held.coverage())));
     let rows = [
         ("  density", percent(Some(step.density)), format!("of the {} runs inside are cases", step.tally.runs), density),
         ("  coverage", percent(Some(step.coverage)), format!("of all cases are inside{after}"), coverage),
         ("  mass", percent(Some(step.mass)), "of all runs are inside".to_owned(), String::new()),
-        ("  search", p(found.p), format!("p of so good a box, from {SEARCHES} shuffles"), String::new()),
+        ("  search", p(found.p), format!("p value of the box, from {SEARCHES} permutations"), String::new()),
     ];
     text += &aligned(rows.map(|(name, value, what, held)| [name.to_owned(), value, what, held]));
     let mut limits = vec![["  limit", "p", "density without it"].map(str::to_owned)];
@@ -93,14 +95,14 @@ fn ending(report: &Report) -> String {
     let these = if report.found.boxes.len() == 1 { "this" } else { "these" };
     match report.found.boxes.len() {
         0 => format!(
-            "\nNo box: the best that peeling finds is no better than what it finds in shuffled results (p = {}).\n\
-             More points, other inputs or another condition may tell more.\n",
+            "\nNo box: the best box that peeling finds is no better than those in permuted results (p = {}).\nTry \
+                 more points, other inputs or another condition.\n",
             p(ending.p)
         ),
         _ if ending.thin => {
-            format!("\nNo further box than {these}: in a next one cases would be no more frequent than everywhere.\n")
+            format!("\nNo box beyond {these}: cases would be no more frequent in the next box than overall.\n")
         }
-        _ => format!("\nNo further box than {these}: a next one would be chance (p = {}).\n", p(ending.p)),
+        _ => format!("\nNo box beyond {these}: the next box is not significant (p = {}).\n", p(ending.p)),
     }
 }
 

@@ -17,49 +17,50 @@ const EXAMPLES: &str = "\
 Examples:
   folkmoot new window_and_threshold
   folkmoot sweep window_and_threshold.toml --replicates 20 --out grid
-  folkmoot plot grid   whatever fits the design
+  folkmoot plot grid   every plot that fits the design
   folkmoot plot grid --kind map,front --metric harm_passed_share,delay_p90_days
   folkmoot plot grid --by window --kind ribbon,ecdf
   folkmoot plot grid --front decisions_per_month:up,power_imbalance:down
 
 Kinds:
-  map        a cell for each pair of values of two levers; framed cells cannot be told from the best
-  ribbon     along one lever of numbers: mean, its interval, the band of most runs
-  multiples  small ribbons, one for each value of a second lever; of a sampled design one per axis
+  map        a heat map of two levers; framed cells are not significantly worse than the best
+  ribbon     along one numeric lever: the mean, its interval, and a band that contains most runs
+  multiples  small ribbons, one for each value of a second lever; for a sampled design, one per axis
   intervals  a dot and an interval per setting, the best first
-  front      two metrics against each other; settings that another surely beats are grey
+  front      two metrics against each other; settings that are significantly dominated are grey
   ecdf       for up to 8 settings: the share of runs at or below each value
-  time       over the reporting dates, a small ribbon per setting; wants `report_every` in the experiment
+  time       a time series for each setting; needs `report_every` in the experiment
 
-Each is drawn from the tables alone, as SVG and PNG, into DIR/plots; those that are there are
-replaced. The title says what is found, the caption what it rests on. --front names two metrics, each with
-its better side if the dictionary does not say it; by default throughput against power balance.
+Plots are drawn from the result tables alone and written to DIR/plots as SVG and PNG, replacing existing
+files. The title states the finding and the caption describes the data. --front names two metrics, each with
+:up or :down if columns.csv gives no direction; the default is throughput against power balance.
 
-With --json one object: {written: [path], titles: [what each says], skipped: [{kind, needs, found}]}; or {error: {place, found, expected, hint}}.";
+With --json one object: {written: [path], titles: [text], skipped: [{kind, needs, found}]};
+or {error: {place, found, expected, hint}}.";
 
-/// Draw pictures from the tables of a result folder
+/// Draw plots from the tables of a result folder
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Args {
     /// The result folder
     #[arg(value_name = "DIR")]
     folder: PathBuf,
-    /// Kinds of picture [default: all that fit the design]
+    /// Kinds of plot [default: all that fit the design]
     #[arg(long = "kind", value_name = "KIND,...", value_delimiter = ',', value_parser = kind)]
     kinds: Vec<Kind>,
-    /// Ids of the metrics, six at most in one picture [default: those that the experiment reports]
+    /// Ids of the metrics, at most six in one plot [default: those that the experiment reports]
     #[arg(long = "metric", value_name = "ID,...", value_delimiter = ',')]
     metrics: Vec<String>,
-    /// Axes whose settings are told apart [default: all levers]
+    /// Axes to group the runs by [default: all levers]
     #[arg(long, value_name = "PATH,...", value_delimiter = ',')]
     by: Vec<String>,
     /// Two metrics for the kind `front`
     #[arg(long, value_name = "ID[:up|:down],ID[:up|:down]")]
     front: Option<String>,
-    /// Axes that nobody controls, where columns.csv does not say so
+    /// Axes to treat as uncertain inputs, if columns.csv does not mark them as worlds
     #[arg(long, value_name = "PATH,...", value_delimiter = ',')]
     worlds: Vec<String>,
-    /// Print one JSON object instead of words
+    /// Print one JSON object instead of text
     #[arg(long)]
     pub json: bool,
 }
@@ -114,7 +115,7 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
 }
 
 fn does_not_fit(args: &Args, survey: &Survey, kind: Kind) -> Failure {
-    let hint = "`--by PATH,...` chooses the levers that are told apart; without `--kind` it draws what fits";
+    let hint = "`--by PATH,...` chooses the levers to group by; without `--kind`, every plot that fits the design is drawn";
     Failure::wrong(&format!("{} of {}", kind.word(), args.folder.display()), &survey.lacks(kind), kind.needs(), hint)
 }
 
@@ -152,8 +153,8 @@ fn side(tables: &Tables, text: &str) -> Result<Side, Failure> {
         None => tables.metrics[metric].better.more(),
     };
     more.map(|more| (metric, more)).ok_or_else(|| {
-        let hint = format!("`{id}:up` if more of it is better, `{id}:down` if less is");
-        Failure::wrong("--front", &format!("`{text}`"), "a metric with its better side", &hint)
+        let hint = format!("write `{id}:up` if higher is better, `{id}:down` if lower is better");
+        Failure::wrong("--front", &format!("`{text}`"), "a metric with a direction", &hint)
     })
 }
 

@@ -46,7 +46,7 @@ fn left(folder: &Path, asked: &[String], json: bool, again: &str) -> Result<(Str
         .picture("sensitivity", picture::of(&answer, &canonical));
     let is_left = results::left(folder, output.draw(), true).is_some();
     for (metric, why) in &answer.left_out {
-        talk::say(&format!("warning: {metric} is left out: {why}"));
+        talk::say(&format!("warning: {metric} is omitted: {why}"));
     }
     Ok((output.text, is_left))
 }
@@ -65,7 +65,7 @@ pub fn of_experiment(args: &Args) -> Result<ExitCode, Failure> {
     let (threads, mode) = (conducting::threads(args.threads), if args.force { Mode::Force } else { Mode::Resume });
     let how = How { threads, mode, plots: plots::chosen(), ..How::plainly(&command, &out) };
     let request = SweepRequest { plan: &plan, shard: None, parts: None, how };
-    let hint = if args.force { "the same command without `--force` goes on" } else { "the same command goes on" };
+    let hint = if args.force { "run the same command without `--force` to continue" } else { "run the same command to continue" };
     let (finished, _) = sweep::to_end(&request, hint)?;
     let done = of_folder(args, &out)?;
     Ok(if finished.runs.failed() > 0 { ExitCode::from(3) } else { done })

@@ -27,91 +27,91 @@ Examples:
   folkmoot sensitivity partnership.toml --rules                 which rule to change first
   folkmoot sensitivity partnership.toml --rules --metric drained_share   to reduce theft
 
-With --rules only rules change, one at a time: windows, quorums, majorities, seats that must object,
-limits, meetings, who may ask. The first --metric is the goal [default: decision_quality]. The six
-changes that seem best are measured on five times as many other runs. output/SCENARIO-rules gets
-sensitivity.csv (measure: final, screening; input and at: as --set takes them). With --json:
+With --rules, only rules are changed, one at a time: windows, quorums, majorities, objections needed,
+limits, meetings, who may propose. The first --metric is the goal [default: decision_quality]. The six most
+promising changes are measured again on five times as many new runs. The results go to sensitivity.csv in
+output/SCENARIO-rules (measure: final, screening; input and at: in the format of --set). With --json:
 {scenario, seed, replicates, model_version, text, metrics: [id], n_stalling, runs_failed, finalists
   and screening: [{change: {words, edits}, effects: [{n, before, after, interval, is_gain}]}]}.
 
-Of a scenario, every number that the author left to a default (`folkmoot check --resolved` shows them)
-is halved and doubled, or moved as far towards it as the scenario allows, each alone and under the
-same dice: a tornado, which goes into output/SCENARIO-assumptions as sensitivity.csv (the columns
-below; measure: half, double; estimate: the paired difference; at: the number that stood there) and
-plots/tornado.svg and .png. That two numbers matter only together is seen by a Morris screening.
+For a scenario, every parameter left at its default (`folkmoot check --resolved` shows them) is halved and
+doubled, or moved as far as the scenario allows, one at a time and with common random numbers. This tornado
+analysis goes to output/SCENARIO-assumptions as sensitivity.csv (the columns below; measure: half, double;
+estimate: the paired difference; at: the value used) and plots/tornado.svg and .png. To find interactions
+between parameters, use a Morris screening.
 
-Of a sweep, what is done follows from the design of the rows.
-  { morris = { walks = 20 } }   elementary effects: mu* is how far the metric moves, on average and
-      either way, while the input goes through its whole range; mu the same with its sign; sigma how
-      much that differs from place to place: the input bends, or depends on others
-  { saltelli = { samples = 256 } }   Sobol' indices: the share of the metric's variance that the
-      input makes with all others (total order) and alone (first order). Never clipped: below 0 says
-      that there are too few samples
-  any other   PAWN: how far the metric's distribution in a slice of the input lies from that
-      everywhere, 0 to 1; and the partial rank correlation, the other inputs held, of inputs in numbers.
-      Inputs of which others say all but a tenth move together: nobody can tell them apart, and the
-      rank correlation of each, the others of its group not held, is that of all
-`chance` is what no input without influence goes beyond, in 19 of 20 studies: from differences of
-replicates under the same dice, or from outcomes dealt out to points at random. Where one table has
-walks or samples and the other several settings, each of these has an answer of its own. An axis whose
-bound is another axis counts, in walks and samples, by its place between its bounds.
+For a sweep, the method depends on the design.
+  { morris = { walks = 20 } }   elementary effects: mu* is the mean absolute change in the metric over
+      the input's whole range; mu is the mean signed change; sigma is the standard deviation of the
+      effects, which indicates non-linearity or interaction with other inputs
+  { saltelli = { samples = 256 } }   Sobol' indices: the share of the metric's variance due to the input,
+      with its interactions (total order) and alone (first order). Estimates are not clipped: a value
+      below 0 means that there are too few samples
+  any other   PAWN: the distance, from 0 to 1, between the metric's distribution in a slice of the input
+      and its overall distribution; for numeric inputs also the partial rank correlation, controlling
+      for the other inputs. Inputs that are at least 90 % explained by others vary together: their effects
+      cannot be separated, and each one's rank correlation is that of the whole group
+`noise` is the level that no input without an effect exceeds in 95 % of studies. It is estimated from
+differences between replicates with common random numbers, or by permuting outcomes among points. If one
+table has a Morris or Saltelli design and the other has several settings, each setting is analysed separately.
+In these designs, an axis bounded by another axis is measured by its relative position between its bounds.
 
-The folder gets plots/sensitivity.svg and .png, and sensitivity.csv with the columns
-  metric, input (path; empty for the dice), measure, estimate, low, high (95 %), method, n, at
-  measure: mu_star, mu, sigma | total_order, first_order | pawn, prcc (prcc_together of inputs that
-      move together), prcc_floor | floor (`chance`),
-      dice_share (of the variance of single runs that dice make), noise_share (of the variance
-      between points that dice have left there and more replicates would take away)
-  method: bootstrap (quantiles of 1000 resamples of walks, samples or points, further out where these
-      are few), bootstrap_sd (1.96 of their standard deviations), pairs (replicates under the same
-      dice), shuffles (1000 orders), moments (sums of squares, without an interval)
-  low to high holds the long-run value in about 95 of 100 studies; that of sigma, from
-  20 walks, in 75 to 90; that of a first order in 80 where it is next to nothing, and in 50 where
-  the metric falls off a cliff; that of pawn hardly ever where an input matters little, for chance
-  raises it: there only `chance` counts
+The result folder gets plots/sensitivity.svg and .png, and sensitivity.csv with the columns
+  metric, input (path; empty for simulation noise), measure, estimate, low, high (95 %), method, n, at
+  measure: mu_star, mu, sigma | total_order, first_order | pawn, prcc (prcc_together for inputs that
+      vary together), prcc_floor | floor (`noise`),
+      dice_share (share of the variance of single runs due to simulation noise), noise_share (share
+      of the variance between points due to simulation noise, which more replicates would reduce)
+  method: bootstrap (quantiles of 1000 resamples of walks, samples or points, widened if there are
+      few), bootstrap_sd (1.96 bootstrap standard deviations), pairs (replicates with common random
+      numbers), shuffles (1000 permutations), moments (sums of squares, without an interval)
+  low to high contains the true value in about 95 % of studies. Coverage is lower for sigma from 20 walks
+  (75 to 90 %) and for a first-order index (80 % if it is near zero, 50 % if the metric changes abruptly).
+  For an input with little effect, noise biases pawn upwards and its interval rarely contains the true
+  value: compare it with `noise` instead
   n counts walks, samples or points with a value; at is the setting of the other table
-Asking again replaces them; extending the sweep takes them away.
+Repeating the analysis replaces these files; extending the sweep deletes them.
 
 With --json one object: {design, command, seed, model_version, runs, runs_failed,
   left_out: [{metric, why}], answers: [{metric, at, text, ranking: [path], told: [path],
   together: [[path]], runs, runs_with_value, warnings: [text],
   estimates: [{input, measure, estimate, low, high, method, n}]}]}
-of a scenario {scenario, seed, replicates, model_version, runs_failed, idle: [path], fixed: [path],
+for a scenario {scenario, seed, replicates, model_version, runs_failed, idle: [path], fixed: [path],
   answers: [{metric, as_it_is, text, inputs: [{input, value, set, told, ends: [{measure, at, n,
   estimate, low, high, p_holm}]}]}]}; or {error: {place, found, expected, hint}}.
 
-Exit codes: 0 all went well, 1 it failed, 2 the request was wrong,
-3 some runs failed and the rest are complete, 130 interrupted (the same line goes on).";
+Exit codes: 0 success, 1 failure, 2 invalid input,
+3 some runs failed and the rest are complete, 130 interrupted (repeat the command to continue).";
 
-/// Tell which inputs the outcomes depend on, and how surely
+/// Estimate which inputs each metric depends on, with confidence intervals
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Args {
     /// A result folder of a sweep, an experiment, or a scenario
     #[arg(value_name = "DIR|EXPERIMENT|SCENARIO")]
     target: PathBuf,
-    /// Ids of the metrics, with commas or again [default: what the experiment reports]
+    /// Metric ids, comma-separated or repeated [default: those that the experiment reports]
     #[arg(long = "metric", value_name = "ID", value_delimiter = ',')]
     metrics: Vec<String>,
-    /// Replicates of each point [default: what the experiment says; of a scenario 20]
+    /// Replicates of each design point [default: from the experiment; 20 for a scenario]
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(1..=MOST_RUNS))]
     replicates: Option<u64>,
-    /// Root of all randomness [default: what the file says]
+    /// Random seed [default: from the file]
     #[arg(long, value_name = "S")]
     seed: Option<u64>,
-    /// Threads; they change no result [default: one per core]
+    /// Number of threads; does not affect results [default: one per core]
     #[arg(long, value_name = "T")]
     threads: Option<std::num::NonZeroUsize>,
-    /// Result folder [default: output/ and the name of the experiment, or SCENARIO-assumptions]
+    /// Result folder [default: output/EXPERIMENT or output/SCENARIO-assumptions]
     #[arg(long, value_name = "DIR")]
     out: Option<PathBuf>,
-    /// Sweep anew and replace the results in the folder
+    /// Run the sweep again and replace the results in the folder
     #[arg(long)]
     force: bool,
-    /// Vary the numbers of a scenario that its author set, too
+    /// Also vary the parameters that the scenario sets explicitly
     #[arg(long)]
     all: bool,
-    /// Change only the rules of a scenario, and tell which to change first
+    /// Change only the rules of a scenario, and report which to change first
     #[arg(long, conflicts_with = "all")]
     rules: bool,
     /// Change the scenario at a dotted path first; may be given more than once
@@ -119,7 +119,7 @@ pub struct Args {
     sets: Vec<Edit>,
     #[command(flatten)]
     plots: super::plots::PlotsArgs,
-    /// Print one JSON object instead of words
+    /// Print one JSON object instead of text
     #[arg(long)]
     pub json: bool,
 }
@@ -131,22 +131,29 @@ pub struct Args {
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let (replicates, seed, out, force) = (args.replicates.is_some(), args.seed.is_some(), args.out.is_some(), args.force);
     let only = |what: &str, given: &[(&str, bool)], hint: &str| match given.iter().find(|(_, given)| *given) {
-        Some((option, _)) => {
-            Err(Failure::wrong("the command line", &format!("`{option}` and {what}"), &format!("{what} as it is"), hint))
-        }
+        Some((option, _)) => Err(Failure::wrong(
+            "the command line",
+            &format!("`{option}` and {what}"),
+            &format!("{what} without this option"),
+            hint,
+        )),
         None => Ok(()),
     };
     let of_scenario = [("--all", args.all), ("--rules", args.rules), ("--set", !args.sets.is_empty())];
     if args.target.is_dir() {
-        let hint = "leave it out; of an experiment, which is then swept, and of a scenario it would mean something";
+        let hint = "omit the option: it does not apply to results that already exist";
         only("a folder", &of_scenario, hint)?;
         only("a folder", &[("--replicates", replicates), ("--seed", seed), ("--out", out), ("--force", force)], hint)?;
         return folder::of_folder(args, &args.target);
     }
     if is_experiment(&args.target) {
-        only("an experiment", &of_scenario, "say it in the experiment or its scenario")?;
+        only(
+            "an experiment",
+            &of_scenario,
+            "`--all`, `--rules` and `--set` apply only to a scenario; edit the experiment or its scenario instead",
+        )?;
         return folder::of_experiment(args);
     }
-    only("a scenario", &[("--force", force)], "leave it out; table and picture are replaced anyway")?;
+    only("a scenario", &[("--force", force)], "omit the option: the table and the plot are always replaced")?;
     if args.rules { rules::of_rules(args) } else { tornado::of_scenario(args) }
 }

@@ -53,7 +53,7 @@ pub fn of_rules(args: &Args) -> Result<ExitCode, Failure> {
         return Err(Failure::wrong(
             "the command line",
             &format!("`{}`", ids[0]),
-            "a metric of which more or less is better",
+            "a metric for which higher or lower is better",
             &hint,
         ));
     }
@@ -86,8 +86,8 @@ fn in_words(request: &ReformRequest, found: &Reforms, again: &str) -> String {
     for (letter, reform) in ('A'..).zip(&found.finalists) {
         let doubt = match reform.effects[0].and_then(|effect| effect.is_gain) {
             _ if reform.helps() => "",
-            Some(true) => " Too small a gain to count.",
-            Some(false) | None => " No clear help.",
+            Some(true) => " The gain is too small to matter.",
+            Some(false) | None => " No significant improvement.",
         };
         text += "\n";
         text += &wrapped_after(&format!("{letter}  "), &format!("{}.{doubt}", capital(&reform.change.words)), "   ");
@@ -97,24 +97,21 @@ fn in_words(request: &ReformRequest, found: &Reforms, again: &str) -> String {
         text += &aligned(effects(request, reform).filter(is_told).map(|told| row(request, told)));
         text += &format!("  {}\n", Line(String::new()).sets(&reform.change.edits).0);
     }
-    format!("{text}\n{}\nEvery difference stands in sensitivity.csv.\nAgain: {again}\n", wrapped(&basis(request, found), ""))
+    format!("{text}\n{}\nAll differences are in sensitivity.csv.\nAgain: {again}\n", wrapped(&basis(request, found), ""))
 }
 
 /// The change, what it gains and what it costs.
 fn advice(request: &ReformRequest, found: &Reforms) -> String {
     let goal = called(request, &request.metrics[0]);
     if found.screening.iter().all(|reform| reform.effects[0].is_none()) {
-        let hint = "`folkmoot run` tells whether anything gets decided; `--metric` names another goal, such as `backlog`.";
-        return format!("No change can be judged: under the rules as they are no run has a value for {goal}. {hint}");
+        let hint = "`folkmoot run` shows whether anything gets decided; `--metric` sets another goal, such as `backlog`.";
+        return format!("No change can be evaluated: under the current rules no run has a value for {goal}. {hint}");
     }
     let is_attacked = request.scenario.organisation.adversary.is_some();
-    let scope = if is_attacked {
-        "This holds against the attack in the file; `folkmoot stress` lets the adversary plan anew. "
-    } else {
-        ""
-    };
+    let scope =
+        if is_attacked { "This applies to the attack in the scenario; `folkmoot stress` lets the adversary adapt. " } else { "" };
     let Some(best) = found.finalists.first().filter(|best| best.helps()) else {
-        return format!("{scope}None of {} changes of one rule clearly does better on {goal}.", found.screening.len());
+        return format!("{scope}None of {} single rule changes significantly improves {goal}.", found.screening.len());
     };
     let [gains, costs] = [true, false].map(|is_gain| {
         let said =
@@ -122,7 +119,7 @@ fn advice(request: &ReformRequest, found: &Reforms) -> String {
         effects(request, best).filter(|(_, effect)| effect.is_gain == Some(is_gain)).map(said).collect::<Vec<String>>()
     });
     let costs = if costs.is_empty() {
-        "clearly worse on nothing that was measured".to_owned()
+        "is not significantly worse on any measured metric".to_owned()
     } else {
         format!("worse on {}", list(&costs))
     };
@@ -135,12 +132,12 @@ fn advice(request: &ReformRequest, found: &Reforms) -> String {
         .map(|(letter, _)| letter.into())
         .collect();
     if !rivals.is_empty() {
-        text += &format!(" {} may do as well.", list(&rivals));
+        text += &format!(" {} may be as good.", list(&rivals));
     }
     let warnings = |edits| Scenario::parse_with("", &request.scenario.resolved, edits).map(|(_, all)| all).unwrap_or_default();
     let known = warnings(&[]);
     if let Some(new) = warnings(&best.change.edits).iter().find(|new| known.iter().all(|old| old.message != new.message)) {
-        text += &format!(" With it `check` warns: {}.", new.message);
+        text += &format!(" After this change, `check` warns: {}.", new.message);
     }
     text
 }
@@ -150,18 +147,19 @@ fn basis(request: &ReformRequest, found: &Reforms) -> String {
     let ReformRequest { scenario, metrics, replicates, .. } = *request;
     let (n, runs) = (found.screening.len(), count(replicates as usize, "run", "runs"));
     let mut text = format!("The goal is {}. {} ", metrics[0].id, metrics[0].definition);
-    text += &format!("{n} changes of one rule were tried on {runs} each under the same dice, seed {}.", scenario.seed);
+    text += &format!("{n} single rule changes were screened on {runs} each, with common random numbers, seed {}.", scenario.seed);
     let finals = format!(
-        "The numbers above come from {} other runs of those that seemed best. In brackets: 95 % intervals of the difference, which for \
-         each metric hold for all of them together; what is not listed did not clearly move.",
+        "The numbers above come from {} new runs of each of the most promising changes. In brackets: 95 % intervals \
+             of the difference, simultaneous over these changes for each metric. Metrics that are not listed show no \
+             significant difference.",
         FINAL_FACTOR * replicates
     );
-    let turnout = "Where `turnout` is set, a shorter window loses nobody and a longer one wins nobody.";
+    let turnout = "Where `turnout` is set, the length of the window does not affect turnout.";
     for (holds, remark) in [
-        (found.n_stalling > 0, format!("Set aside for leaving more undecided: {}.", found.n_stalling)),
+        (found.n_stalling > 0, format!("Changes excluded because they leave more proposals undecided: {}.", found.n_stalling)),
         (!found.finalists.is_empty(), finals),
         (scenario.groups.iter().any(|group| group.turnout.is_some()), turnout.to_owned()),
-        (found.runs_failed > 0, format!("Runs that failed and are not counted: {}.", found.runs_failed)),
+        (found.runs_failed > 0, format!("Failed runs, not counted: {}.", found.runs_failed)),
     ] {
         text.extend(holds.then(|| format!(" {remark}")));
     }

@@ -20,7 +20,7 @@ pub fn in_words(answer: &Sensitivity, again: &str) -> String {
         text += &format!("\n{}", table(answer, finding));
     }
     text + &format!(
-        "\nEvery estimate stands in sensitivity.csv; `folkmoot sensitivity --help` explains its columns.\nAgain: {again}\n"
+        "\nAll estimates are in sensitivity.csv; `folkmoot sensitivity --help` explains its columns.\nAgain: {again}\n"
     )
 }
 
@@ -32,9 +32,9 @@ pub fn sentence(answer: &Sensitivity, finding: &Dependence) -> String {
         let most = finding.estimates.iter().filter(|estimate| estimate.measure.ranks()).map(|estimate| estimate.n).max();
         return match most {
             None if finding.runs[0] < finding.runs[1] => {
-                format!("{id}{at}: too few {} have values to tell what it depends on\n", answer.size.1)
+                format!("{id}{at}: too few {} have values to estimate its sensitivity\n", answer.size.1)
             }
-            _ => format!("{id}{at} depends on none of the {n} inputs by more than chance{}\n", part(answer, most)),
+            _ => format!("{id}{at} depends significantly on none of the {n} inputs{}\n", part(answer, most)),
         };
     };
     // Inputs that move together are named once.
@@ -45,8 +45,8 @@ pub fn sentence(answer: &Sensitivity, finding: &Dependence) -> String {
     let then = if then.is_empty() { String::new() } else { format!("; then on {}", then.join(" and ")) };
     let rest = match n - told.len() {
         0 => String::new(),
-        1 => format!("; 1 of {n} inputs is not told from chance"),
-        silent => format!("; {silent} of {n} inputs are not told from chance"),
+        1 => format!("; 1 of {n} inputs has no significant effect"),
+        silent => format!("; {silent} of {n} inputs have no significant effect"),
     };
     let best = amount(finding, estimate) + &part(answer, Some(estimate.n));
     format!("{id}{at} depends most on {}: {best}{then}{rest}\n", name(answer, finding, *first))
@@ -79,8 +79,8 @@ pub fn warnings(answer: &Sensitivity, findings: &[Dependence]) -> Vec<String> {
 pub fn of_finding(answer: &Sensitivity, finding: &Dependence) -> Vec<String> {
     let together = |group: &Vec<usize>| {
         let names: Vec<String> = group.iter().map(|&input| answer.inputs[input].short.clone()).collect();
-        let mind = "what each of them does cannot be told apart, and the rank correlation of one is that of all";
-        format!("{} move together: {mind}", list(&names))
+        let mind = "their effects cannot be separated, and each one's rank correlation is that of the whole group";
+        format!("{} vary together: {mind}", list(&names))
     };
     let of = format!("{}{}", finding.metric.id, place(finding));
     // A regression needs more points than inputs.
@@ -88,7 +88,8 @@ pub fn of_finding(answer: &Sensitivity, finding: &Dependence) -> Vec<String> {
     let n = finding.estimates.iter().find(|estimate| estimate.measure == Measure::Pawn).map(|estimate| estimate.n);
     let few = n.filter(|n| *n < least).map(|n| format!("{of} has a value at {n} points: rank correlations need {least}"));
     let is_tested = finding.ranking.iter().all(|input| finding.of(Some(*input), Measure::Floor).is_some());
-    let untested = (!is_tested).then(|| format!("one run a point does not tell whether what {of} seems to depend on is luck"));
+    let untested =
+        (!is_tested).then(|| format!("with one run per point, effects on {of} cannot be distinguished from simulation noise"));
     missing(&of, finding.runs, "").into_iter().chain(untested).chain(few).chain(finding.together.iter().map(together)).collect()
 }
 
@@ -126,11 +127,11 @@ pub fn rests_on(answer: &Sensitivity) -> String {
 
 /// The measures of a way to look, with the words above their columns; inputs are ranked by the first.
 pub fn shown(way: &Way) -> &'static [(Measure, &'static str)] {
-    const CHANCE: (Measure, &str) = (Measure::Floor, "chance");
+    const CHANCE: (Measure, &str) = (Measure::Floor, "noise");
     match way {
         Way::Walks(_) => &[(Measure::MuStar, "mu*"), (Measure::Mu, "mu"), (Measure::Sigma, "sigma"), CHANCE],
         Way::Blocks => &[(Measure::TotalOrder, "total"), (Measure::FirstOrder, "alone"), CHANCE],
-        Way::Given => &[(Measure::Pawn, "PAWN"), CHANCE, (Measure::Prcc, "rank correlation"), (Measure::PrccFloor, "chance")],
+        Way::Given => &[(Measure::Pawn, "PAWN"), CHANCE, (Measure::Prcc, "rank correlation"), (Measure::PrccFloor, "noise")],
     }
 }
 
@@ -151,7 +152,7 @@ fn table(answer: &Sensitivity, finding: &Dependence) -> String {
             Some(apart(unit).trim()).filter(|word| !word.is_empty()).unwrap_or("in its unit")
         ),
         Way::Blocks => "% of its variance".to_owned(),
-        Way::Given => "0 to 1, and -1 to 1".to_owned(),
+        Way::Given => "PAWN from 0 to 1, rank correlation from -1 to 1".to_owned(),
     };
     let at = behind(", where ", &finding.at);
     let (columns, (all, parts)) = (shown(&answer.way), answer.size);
@@ -171,7 +172,7 @@ fn table(answer: &Sensitivity, finding: &Dependence) -> String {
         row.extend(counted.then(|| n(input).to_string()));
         row.extend(columns.iter().map(cell));
         if let (None, Some(last)) = (finding.told(input), row.last_mut()) {
-            *last += "  not told from it";
+            *last += "  not significant";
         }
         rows.push(row);
     }
@@ -188,7 +189,10 @@ fn dice(finding: &Dependence) -> String {
         finding.of(None, measure).map(|estimate| value(Unit::Share, estimate.value) + " %" + &interval(Unit::Share, estimate))
     };
     let (Some(runs), Some(means)) = (share(Measure::DiceShare), share(Measure::NoiseShare)) else {
-        return "One run a point: what the dice make of it cannot be told; `--replicates 10` would.\n".to_owned();
+        return "Simulation noise cannot be estimated from one run per point; try `--replicates 10`.\n".to_owned();
     };
-    format!("Dice make {runs} of the variance of single runs, and {means} of that between points.\n")
+    format!(
+        "Simulation noise accounts for {runs} of the variance of single runs and {means} of the variance between design \
+         points.\n"
+    )
 }

@@ -22,29 +22,30 @@ Examples:
   folkmoot summarize grid --metric all
   folkmoot summarize grid --worlds seats   treat an axis as uncertain, not as a lever
 
-It reads runs.csv (columns point, replicate, status, metrics) and points.csv (point, one column per axis);
-columns.csv, where it is there, says units, directions and which axes are worlds. So a merged folder, or
-another program's with these columns, works. Rows whose status is not `ok` are left out.
+Reads runs.csv (columns point, replicate, status, metrics) and points.csv (point, one column per axis).
+columns.csv, if present, gives units, directions and which axes are worlds. A merged folder works too, as does
+another program's output with these columns. Rows whose status is not `ok` are left out.
 
-Settings are those of the levers, or of --by; levers that --by leaves out are averaged over within each
-run. Intervals are over runs, also where several worlds were listed; where worlds were drawn they are over
-the means of each world. They hold the long-run value in about 95 of 100 studies; in more where worlds or
-levers are evenly spread (latin_hypercube, sobol), for they take these as drawn at random; in fewer where
-values are very skewed: 85 to 93 with many runs, down to 65 with five. Few runs that all agree have none.
-No interval, no `best` and no `near` knows of what no run has seen: a large loss that comes once in 100 runs
-needs several hundred. Worlds of another program that cross the drawn values of two axes count one by one,
-though they share these: their intervals are too narrow.
+Runs are grouped into settings by the levers, or by the axes in --by; other levers are averaged over within
+each replicate. Intervals are over runs, even if several worlds were listed; if worlds were sampled, they are
+over the world means. They contain the true value in about 95 % of studies. Coverage is higher for evenly spread
+designs (latin_hypercube, sobol), which are treated as random samples, and lower for very skewed values: 85 to
+93 % with many runs, down to 65 % with five. A few runs that all have the same value get no interval.
+Intervals, `best` and `near` cannot reflect events that no run contains: a large loss that occurs once in 100
+runs needs several hundred runs. If another program's worlds cross the sampled values of two axes, they are
+treated as independent although they share values, so their intervals are too narrow.
 
-Differences from the baseline are paired by replicate and world, with Holm's adjustment over the settings
-of a metric. Where levers were sampled, a setting is told with the others held at their mean, as far as
-their effect is linear, and compared as a group of draws; where others differ with it, that is said instead.
-`near` says that a setting is surely no further behind the best than the zone of indifference: --zone, 1 %
-by default: points of a share, else per cent of the baseline's mean. Over worlds, `worst` is the mean in the
-world in which a setting does worst, as far as it was seen (luck is in it), and `regret` the most that it falls behind the best of the same world.
-power_imbalance, which `run` makes of all runs together, is a mean here.
+Differences from the baseline are paired by replicate and world, with Holm's adjustment over the settings of
+a metric. If levers were sampled, each setting is adjusted linearly to the mean of the other levers and compared
+as an unpaired sample; if other levers are confounded with it, the report states that instead.
+`near` marks a setting that is within the indifference zone of the best, at 95 % confidence. The zone is --zone,
+1 % by default: percentage points for a share, otherwise a percentage of the baseline's mean. With several
+worlds, `worst` is a setting's mean in its worst observed world (simulation noise included), and `regret` is its
+largest shortfall from the best setting in the same world.
+power_imbalance, which `run` pools over all runs, is a mean here.
 
-Writes settings.csv and contrasts.csv (every metric) into DIR where they are not there yet, and summary.csv
-where rows came without it; --force writes them again.
+Writes settings.csv and contrasts.csv (every metric) into DIR, and summary.csv if the folder has none.
+Existing tables are replaced only with --force.
 
 With --json one object:
   {name, model_version, runs, runs_failed, worlds, baseline, zone, warnings: [text],
@@ -54,32 +55,32 @@ With --json one object:
    `n` counting runs or worlds with a value, `difference` being null at the baseline;
 or {error: {place, found, expected, hint}}.";
 
-/// Sum up the tables of a result folder: means, quantiles, differences from a baseline, which setting is best
+/// Summarise a result folder: means, quantiles, differences from a baseline, the best setting
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Args {
     /// The result folder
     #[arg(value_name = "DIR")]
     folder: PathBuf,
-    /// Axes whose settings are told apart [default: all levers]
+    /// Axes to group the runs by [default: all levers]
     #[arg(long, value_name = "PATH,...", value_delimiter = ',')]
     by: Vec<String>,
-    /// Ids of the metrics to tell; `all` for every one [default: those that the experiment reports]
+    /// Ids of the metrics to report; `all` for every one [default: those that the experiment reports]
     #[arg(long = "metric", value_name = "ID,...", value_delimiter = ',')]
     metrics: Vec<String>,
-    /// The setting that the others are compared with; once for each of its axes [default: what the experiment says, else the first]
+    /// The setting to compare the others with; give once per axis [default: from the experiment, otherwise the first]
     #[arg(long, value_name = "PATH=VALUE")]
     baseline: Vec<String>,
-    /// Differences up to this do not matter
+    /// Indifference zone: differences up to this size are treated as unimportant
     #[arg(long, value_name = "SHARE", default_value = "1%")]
     zone: String,
-    /// Axes that nobody controls, where columns.csv does not say so
+    /// Axes to treat as uncertain inputs, if columns.csv does not mark them as worlds
     #[arg(long, value_name = "PATH,...", value_delimiter = ',')]
     worlds: Vec<String>,
-    /// Replace the tables that are there
+    /// Replace existing tables
     #[arg(long)]
     force: bool,
-    /// Print one JSON object instead of words
+    /// Print one JSON object instead of text
     #[arg(long)]
     pub json: bool,
 }
@@ -153,7 +154,7 @@ fn every(tables: &Tables, settings: &Settings, question: Question) -> Result<Vec
 fn zone(text: &str) -> Result<f64, Failure> {
     let share =
         quantity(text).filter(|(scale, share)| matches!(scale, Scale::Plain | Scale::Share) && (0.0..=1.0).contains(share));
-    let hint = "`--zone 1%`: one point of a share does not matter";
+    let hint = "`--zone 1%` treats a difference of one percentage point as unimportant";
     let wrong = || Failure::wrong("--zone", &format!("`{text}`"), "a share between 0 and 1", hint);
     share.map(|(_, share)| share).ok_or_else(wrong)
 }
@@ -177,7 +178,7 @@ fn baseline(tables: &Tables, settings: &Settings, parts: &[String]) -> Result<us
         let Some((path, value)) = part.split_once('=') else { return Err(wrong(&format!("`{part}`"), "PATH=VALUE")) };
         let axis = tables.axis(path.trim()).ok_or_else(|| tables.no_axis("--baseline", path.trim()))?;
         let Some(place) = settings.by.iter().position(|by| *by == axis) else {
-            return Err(wrong(&format!("`{}`, which the settings do not tell apart", path.trim()), "an axis of the settings"));
+            return Err(wrong(&format!("`{}`, by which the settings are not grouped", path.trim()), "an axis of the settings"));
         };
         wanted.push((place, value.trim()));
     }

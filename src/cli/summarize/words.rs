@@ -45,7 +45,8 @@ fn linked(report: &Report) -> String {
         |axes: &[usize]| axes.iter().map(|&axis| report.tables.axes[axis].short.as_str()).collect::<Vec<&str>>().join(", ");
     let (by, along) = (names(&report.settings.by), names(&report.settings.along));
     format!(
-        "Settings of {by} also differ in {along}: this design cannot tell which of them does what. `--by {},{}` tells them together.\n",
+        "Settings of {by} also differ in {along}: this design cannot separate their effects. `--by {},{}` groups by \
+             all of them.\n",
         by.replace(", ", ","),
         along.replace(", ", ",")
     )
@@ -59,7 +60,7 @@ fn regret(report: &Report, answer: &Answer) -> String {
     };
     let unit = report.tables.metrics[answer.metric].unit;
     let settings = report.settings.shown(report.tables, safest);
-    format!("  Least regret: {settings}, never more than {} behind the best of a world.\n", full(unit, regret))
+    format!("  Least regret: {settings}, at most {} behind the best setting in any world.\n", full(unit, regret))
 }
 
 /// What the numbers rest on.
@@ -80,17 +81,18 @@ fn basis(report: &Report) -> String {
             Over::Draws => "draws of the other levers, which are held at their mean",
             over => over.word(),
         };
-        text += &format!("In brackets: 95 % intervals, of means over {over}.");
+        text += &format!("In brackets: 95 % intervals of the mean over {over}.");
     }
     if n > 1 && (report.chosen || report.answers.iter().any(|answer| has_several(answer))) {
         let zone = plain(100.0 * report.question.zone);
         let from = settings.shown(tables, report.question.baseline);
-        let dice = if settings.are_paired() { ", over the same dice" } else { "" };
+        let dice = if settings.are_paired() { ", with common random numbers" } else { "" };
         text += &format!("\nDifferences are from {from}{dice}");
         if report.answers.iter().any(|answer| answer.best().is_some() && can_be_told(&answer.sights)) {
             text += &format!(
-                ", p by Holm over the settings; near: surely within {zone} % of the best.\n\
-                 * is the best, ~ may be as good: in 95 of 100 tables no setting without a mark equals the best"
+                "; p is Holm-adjusted over the settings; near: within {zone} % of the best at 95 % confidence.\n* \
+                     best mean; ~ not significantly worse. Unmarked settings are worse than the best (95 % simultaneous \
+                     confidence)"
             );
         }
         text += ".";
@@ -167,6 +169,6 @@ fn cells(measure: &Measure, sight: &Sight, marked: bool) -> [String; 9] {
 
 fn difference(measure: &Measure, answer: &Answer, setting: usize) -> [String; 2] {
     let Some(contrast) = answer.contrasts[setting] else { return ["baseline".to_owned(), String::new()] };
-    let Some(paired) = contrast.paired else { return ["no common run".to_owned(), String::new()] };
+    let Some(paired) = contrast.paired else { return ["no paired runs".to_owned(), String::new()] };
     [value(measure.unit, paired.difference) + &bracket(measure.unit, paired.interval), p_value(contrast.p_holm)]
 }

@@ -37,16 +37,17 @@ fn in_words(plan: &Plan, threads: usize, probe: &Probe) -> String {
     let at_most = if plan.is_adaptive() { "at most " } else { "" };
     text += &format!("\n{}: {points} points, {at_most}{most} replicates each, {at_most}{} runs\n", settings(plan), probe.runs);
     if plan.n_too_large() > 0 {
-        text +=
-            &format!("{} of the points ask for more than a run may take: their rows will say `too_large`\n", plan.n_too_large());
+        text += &format!(
+            "{} of the points exceed the size limit of a run: their rows will have the status `too_large`\n",
+            plan.n_too_large()
+        );
     }
     let (each, time, size) = (probe.seconds_each * 1e3, in_time(probe.seconds), in_bytes(probe.bytes as f64));
     if probe.cut {
         let enough = ENOUGH.as_secs();
-        return text
-            + &format!("a run that was tried was not at its end after {enough} s: more than {time} on {threads} threads\n");
+        return text + &format!("a pilot run had not finished after {enough} s: more than {time} on {threads} threads\n");
     }
-    text + &format!("{} runs were tried: {each:.1} ms each; about {time} on {threads} threads, {size} of tables\n", probe.tried)
+    text + &format!("{} pilot runs: {each:.1} ms each; about {time} on {threads} threads, {size} of tables\n", probe.tried)
 }
 
 fn in_time(seconds: f64) -> String {

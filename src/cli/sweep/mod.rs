@@ -68,51 +68,53 @@ Examples:
   folkmoot sweep window.toml --replicates 100 --resume
   folkmoot sweep window.toml --shard 0/2 --out parts   one half, for a cluster
   folkmoot sweep window.toml --shard 1/2 --out parts   the other half
-  folkmoot merge parts                    put the parts together
+  folkmoot merge parts                    combine the shards
 
-An experiment names a scenario and axes: [levers], what designers choose, and [worlds], what
-nobody controls. An axis is a dotted path and a list of values (tables and lists too), a range
-{ from = 1, to = 5, step = 2 } or a law { uniform = [0.1, 0.6] }. A bound of a range or of a uniform
-law may be an axis above it in the same table, by its path or the end of it: { from = 1, to =
-\"partners.count\", step = 1 }, { uniform = [0.1, \"core.context\"] }. Each of the two tables has a
-design: \"grid\" (the default), \"zip\", { table = \"points.csv\" }, or one that samples:
-{ random = { samples = 64 } }, latin_hypercube, sobol, saltelli alike, { morris = { walks = 10 } }.
-Every setting of the levers meets every world, and replicate r has the same dice everywhere.
+An experiment names a scenario and the axes to vary: [levers] are what designers choose, [worlds] are
+uncertain inputs that nobody controls. An axis is a dotted path with a list of values (which may be tables
+or lists), a range { from = 1, to = 5, step = 2 } or a distribution { uniform = [0.1, 0.6] }. A bound of a
+range or of a uniform distribution may name an axis above it in the same table, by its path or the end of
+its path: { from = 1, to = \"partners.count\", step = 1 }, { uniform = [0.1, \"core.context\"] }.
+
+Each of the two tables has a design: \"grid\" (the default), \"zip\", { table = \"points.csv\" }, or a sample:
+{ random = { samples = 64 } }, likewise latin_hypercube, sobol and saltelli, or { morris = { walks = 10 } }.
+Every setting of the levers is run in every world, with common random numbers for each replicate.
 `replicates` is a number, or { min = 50, max = 1000, until = { metric = \"captured\",
-half_width = 0.05 } }, which runs each point until its interval is short twice in a row.
+half_width = 0.05 } }, which runs each point until its interval is narrow enough at two checks in a row.
 
-It ends in the answer: of walks and samples what each metric depends on, as `folkmoot sensitivity` tells;
-with `cases = \"drained_share > 15%\"` in the experiment where that happens, as `discover`; with `baseline =
-{ window = \"72 hours\" }` what differs from that setting, as `summarize`; else which setting is best.
+The report depends on the experiment. A Morris or Saltelli design reports what each metric depends on, like
+`folkmoot sensitivity`. `cases = \"drained_share > 15%\"` reports where that condition holds, like `discover`.
+`baseline = { window = \"72 hours\" }` reports differences from that setting, like `summarize`. Otherwise the
+report names the best setting.
 
-The folder holds points.csv, runs.csv (a row per run), summary.csv (a row per point and metric),
-columns.csv, a picture over the levers, and copies of experiment and scenario that give it again.
-With `report_every = \"30 days\"` in the experiment also series.csv: how the metrics that it reports go
-over time, point by point; and with --series raw that of every run in series_raw.csv.
-A finished sweep can be extended: more values or replicates with --resume change no row.
-`folkmoot summarize`, `plot` and `discover` say what its tables hold.
+The result folder contains points.csv, runs.csv (a row per run), summary.csv (a row per point and metric),
+columns.csv, a plot over the levers, and copies of the experiment and scenario that reproduce the results.
+With `report_every = \"30 days\"` in the experiment, series.csv has the time series of the reported metrics
+for each point; --series raw adds those of every run in series_raw.csv.
+To extend a finished sweep, add values or replicates and use --resume; existing rows do not change.
+`folkmoot summarize`, `plot` and `discover` analyse the tables.
 
-A run that fails (it breaks an invariant, has a value that is not a number, or takes longer than
---time-limit) is a row with its status; `folkmoot replay RUN_ID` makes it again. Runs that ran out of
-time are run again by --resume once the sweep is complete.
+A run that fails (it violates an invariant, has a value that is not a number, or takes longer than
+--time-limit) gets a row with its status; `folkmoot replay RUN_ID` reproduces it. Once the sweep is
+complete, --resume repeats the runs that timed out.
 
 With --json: {experiment, scenario, seed, model_version, runs, runs_failed, points: [{point,
   axes: {path: value}, metrics: {id: {n, mean, sd, low, high, method}}}]}; with --dry-run
-  {experiment, points, runs, seconds, longer, bytes}, where `longer` says that a run was tried for two
-  seconds in vain, so that all take more; or {error: {place, found, expected, hint}}.
+  {experiment, points, runs, seconds, longer, bytes}, where `longer` means that a pilot run did not finish in
+  two seconds, so the time is a lower bound; or {error: {place, found, expected, hint}}.
 
-Past one machine: --shard, --slurm and `folkmoot merge`; `folkmoot sweep --help` says how.";
+On a cluster, use --shard or --slurm, then `folkmoot merge`; see `folkmoot sweep --help`.";
 
 /// For `--help` alone.
 const CLUSTERS: &str = "\
-Past one machine
-  Whatever deals out jobs, there are two verbs: --shard I/N runs part I of N, from 0, and `folkmoot merge`
-  puts the parts together to the bytes of the sweep in one go. All parts share one --out folder. A part
-  that was lost is run again by the same line: it goes on where it was; once finished it ends at once.
+Running on a cluster
+  With any job scheduler, --shard I/N runs shard I of N, counted from 0, and `folkmoot merge` combines the
+  shards. The result is byte for byte that of an unsharded sweep. All shards share one --out folder. To recover
+  a lost shard, repeat its command: it continues where it stopped, or exits at once if it had finished.
   --shard env/N takes I from SLURM_ARRAY_TASK_ID, JOB_COMPLETION_INDEX (Kubernetes),
-  AWS_BATCH_JOB_ARRAY_INDEX or HQ_TASK_ID (HyperQueue), the first that is set. N is always said: what
-  engines count changes when two lost parts are run again. Exit code 3 means that some runs failed and
-  the part is complete: let the engine take it for success.
+  AWS_BATCH_JOB_ARRAY_INDEX or HQ_TASK_ID (HyperQueue), the first that is set. N must always be given, because
+  a scheduler's task count changes when only some shards are resubmitted. Exit code 3 means that some runs
+  failed but the shard is complete: have the scheduler treat it as success.
 
   Slurm
     folkmoot sweep window.toml --slurm 40 --slurm-time 12:00:00
@@ -139,37 +141,37 @@ Past one machine
     then a Job that runs `folkmoot merge /data/window`
 ";
 
-/// Run a scenario under many rules and in many worlds
+/// Run a scenario over many settings of its rules and uncertain inputs
 #[derive(clap::Args)]
 #[command(after_help = format!("{EXAMPLES}\n\n{EXIT_CODES}"))]
 #[command(after_long_help = format!("{EXAMPLES}\n\n{EXIT_CODES}\n\n{CLUSTERS}"))]
 pub struct Args {
     /// The experiment file
     experiment: PathBuf,
-    /// Replicates of each point [default: what the experiment says]
+    /// Replicates of each design point [default: from the experiment]
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(1..=MOST_RUNS))]
     replicates: Option<u64>,
-    /// Root of all randomness [default: what the experiment says, else the scenario]
+    /// Random seed [default: from the experiment, otherwise from the scenario]
     #[arg(long, value_name = "S")]
     seed: Option<u64>,
-    /// Result folder [default: output/ and the experiment's name]
+    /// Result folder [default: output/EXPERIMENT]
     #[arg(long, value_name = "DIR")]
     out: Option<PathBuf>,
     #[command(flatten)]
     running: WorkArgs,
-    /// Run one part of N, from 0, into a folder of its own below the result folder
+    /// Run shard I of N, counted from 0, into its own subfolder of the result folder
     #[arg(long, value_name = "I/N", value_parser = shard::parse)]
     shard: Option<Shard>,
-    /// Write Slurm scripts for N parts, and for the merge after them, instead of running
+    /// Write Slurm scripts for N shards and their merge, instead of running
     #[arg(long, value_name = "N", conflicts_with_all = ["shard", "resume", "json"], value_parser = clap::value_parser!(u64).range(1..=1000))]
     slurm: Option<u64>,
-    /// Time limit of each Slurm job, as `sbatch --time` takes it [default: 04:00:00]
+    /// Time limit of each Slurm job, in the format of `sbatch --time` [default: 04:00:00]
     #[arg(long, value_name = "TIME", requires = "slurm", conflicts_with_all = ["shard", "resume", "json", "dry_run"], value_parser = slurm::time)]
     slurm_time: Option<String>,
-    /// Say what would be run, and how long it would take
+    /// Show what would be run, and estimate the time
     #[arg(long, conflicts_with_all = ["resume", "force", "shard", "slurm"])]
     dry_run: bool,
-    /// Print one JSON object instead of words
+    /// Print one JSON object instead of text
     #[arg(long)]
     pub json: bool,
 }
@@ -188,7 +190,7 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let whole = args.out.clone().unwrap_or_else(|| Path::new("output").join(&plan.name));
     match sweep::ensure_shards_of_current_model(&whole) {
         Err(_) if args.running.filling.force => {
-            super::talk::say("warning: this folder has shards of another model; `merge` needs all of them to be run again");
+            super::talk::say("warning: this folder has shards from another model version; run all of them again before `merge`");
         }
         checked => checked?,
     }
@@ -219,7 +221,7 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
 /// Rejects `--series raw` for an experiment without reporting dates.
 fn ensure_series(plan: &Plan, raw: bool) -> Result<(), Failure> {
     if raw && plan.dated.is_empty() {
-        let hint = "say `report_every = \"30 days\"` at the top of the experiment, or leave `--series` out";
+        let hint = "set `report_every = \"30 days\"` at the top of the experiment, or omit `--series`";
         return Err(Failure::wrong("--series raw", "an experiment without reporting dates", "one with `report_every`", hint));
     }
     Ok(())
@@ -240,7 +242,7 @@ pub fn conduct(request: &SweepRequest, json: bool, again: &str) -> Result<ExitCo
     let undrawn = finished.told.as_mut().and_then(|told| told.undrawn.take());
     let code = conducting::complete(request.how.out, already, &finished.runs, undrawn)?;
     if request.shard.is_some() {
-        talk::say("hint: `folkmoot merge` puts the parts together once all are there");
+        talk::say("hint: `folkmoot merge` combines the shards once all have finished");
     }
     Ok(code)
 }

@@ -50,7 +50,7 @@ pub fn write(args: &Args, name: &str, out: &Path, parts: u64) -> Result<(), Fail
     talk::say("if a task fails or runs out of time, the merge is cancelled: submit both again with the same line");
     talk::say(match force {
         true => "every submission starts over; to continue instead, change `--force` to `--resume` in both scripts",
-        false => "finished parts then end at once, and the others continue where they stopped",
+        false => "finished shards then exit at once, and the others continue where they stopped",
     });
     Ok(())
 }
@@ -82,7 +82,7 @@ impl<'a> Jobs<'a> {
         let Jobs { args, out, parts, .. } = self;
         let job = job_name(self.name);
         let head = format!(
-            "# {parts} parts of a sweep. To run only some of them again: sbatch --array=3,7 THIS_FILE, and then submit the merge again.
+            "# {parts} shards of a sweep. To run only some of them again: sbatch --array=3,7 THIS_FILE, and then submit the merge again.
 #SBATCH --job-name={job}
 #SBATCH --array=0-{last}
 #SBATCH --cpus-per-task={cpus}
@@ -102,7 +102,7 @@ impl<'a> Jobs<'a> {
     fn merge(&self) -> String {
         let job = job_name(self.name);
         let head = format!(
-            "# Merges the parts. Slurm cancels this job if a part fails: submit it again once all parts are complete.
+            "# Merges the shards. Slurm cancels this job if a shard fails: submit it again once all shards are complete.
 #SBATCH --job-name={job}-merge
 #SBATCH --cpus-per-task=1
 #SBATCH --kill-on-invalid-dep=yes
@@ -126,7 +126,7 @@ program={program}
 program=${{FOLKMOOT:-$program}}
 {commands}
 code=$?
-# 3: some runs failed, which their rows say; the results are complete.
+# 3: some runs failed, as their rows show; the results are complete.
 [ \"$code\" -eq 3 ] || exit \"$code\"
 ",
             time = self.time(),

@@ -22,9 +22,10 @@ pub fn in_words(plan: &Plan, (told, finished): (&SweepSummary, &SweepResults), a
         text += &format!("\n{}", table(plan, told));
     }
     if is_plain && tells(told) && reported(plan).any(|column| column.better != Better::Neither) {
-        text += "\n* is the best, ~ may be as good: in 95 of 100 tables no setting without a mark equals the best.\n";
+        text += "\n* best mean; ~ not significantly worse. Unmarked settings are worse than the best (95 % simultaneous \
+             confidence).\n";
     }
-    text + &format!("\nEvery point and metric stands in summary.csv.\nAgain: {again}\n")
+    text + &format!("\nAll points and metrics are in summary.csv.\nAgain: {again}\n")
 }
 
 fn reported(plan: &Plan) -> impl Iterator<Item = &Column> {
@@ -72,7 +73,10 @@ fn basis(plan: &Plan, told: &SweepSummary, finished: &SweepResults) -> String {
         text += &format!("{} runs failed and are not counted below.\n", finished.runs.failed());
     }
     if finished.not_reached > 0 {
-        text += &format!("{} points ran out of replicates before their interval was short enough.\n", finished.not_reached);
+        text += &format!(
+            "{} points reached the maximum number of replicates before their interval was narrow enough.\n",
+            finished.not_reached
+        );
     }
     text
 }

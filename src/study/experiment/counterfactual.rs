@@ -26,9 +26,9 @@ pub fn counterfactual(scenario: &Scenario) -> Result<Option<Scenario>, Error> {
     let parsed = Scenario::parse_with(&scenario.name, &scenario.resolved, &sets);
     parsed.map(|(other, _)| Some(other)).map_err(|problems| {
         let why = problems.0.first().map_or("", |problem| problem.message.as_str());
-        let found = format!("`{}`, without which there is no scenario: {why}", scenario.without.join("`, `"));
+        let found = format!("`{}`, without which the scenario is invalid: {why}", scenario.without.join("`, `"));
         let hint = "name a whole part, such as a stage of a route: `without = \"decisions.operational.route.review\"`";
-        refusal(Path::new("without"), found, "a rule that can be taken out", hint)
+        refusal(Path::new("without"), found, "a rule that can be removed", hint)
     })
 }
 

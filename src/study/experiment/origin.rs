@@ -41,9 +41,9 @@ impl Origin {
     /// # Errors
     /// When the folder holds no results of ours, or its copies no longer mean what was run.
     pub fn of(folder: &Path) -> Result<Origin, OriginError> {
-        let hint = "name a folder that `run`, `sweep` or `merge` wrote; a part of a sweep lies in its `shards/I-of-N`";
+        let hint = "name a folder that `run`, `sweep` or `merge` wrote; the shards of a sweep are in its `shards/I-of-N`";
         let manifest =
-            Manifest::read(folder)?.ok_or_else(|| refusal(folder, "no manifest of ours", "a folder with results", hint))?;
+            Manifest::read(folder)?.ok_or_else(|| refusal(folder, "no Folkmoot manifest", "a folder with results", hint))?;
         let plan = match (load(folder, &manifest), manifest.is_current_model()) {
             (Err(_), false) => return Err(manifest.model_mismatch(folder, "simulate its runs again").into()),
             (plan, _) => plan?,

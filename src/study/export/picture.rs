@@ -262,5 +262,5 @@ impl Drawing {
 #[cfg(not(feature = "plots"))]
 pub(in crate::export) fn without_pictures() -> Error {
     let hint = "build it without `--no-default-features`, or leave out `--out`";
-    crate::error::refusal("this build of folkmoot".as_ref(), "no pictures", "the feature `plots`", hint)
+    crate::error::refusal("this build of folkmoot".as_ref(), "no support for plots", "the feature `plots`", hint)
 }

@@ -41,7 +41,7 @@ pub fn open(path: &Path) -> Result<File, Error> {
 pub fn open_existing(path: &Path) -> Result<Option<File>, Error> {
     if let Some(found) = fs::symlink_metadata(path).ok().filter(|found| !found.is_file()) {
         let found = if found.is_symlink() { "a link, which is not followed" } else { "something else" };
-        let (expected, hint) = ("a file of ours, or nothing", "take it away; `--out DIR` writes elsewhere");
+        let (expected, hint) = ("a file written by Folkmoot, or nothing", "remove it, or write elsewhere with `--out DIR`");
         return Err(refusal(path, found, expected, hint));
     }
     match OpenOptions::new().read(true).write(true).open(path) {

@@ -228,7 +228,7 @@ impl Folder {
             return Ok(());
         }
         let hint = "`--force` replaces the results, `--out DIR` writes elsewhere";
-        Err(refusal(&self.path, "files that were changed since", "results as they were written", hint))
+        Err(refusal(&self.path, "files that were changed since they were written", "unmodified results", hint))
     }
 }
 
@@ -237,8 +237,8 @@ fn refuse_strangers(path: &Path) -> Result<(), Error> {
     if !path.exists() {
         return Ok(());
     }
-    let hint = "`--out DIR` writes elsewhere; nothing there was touched";
-    let expected = "a new or empty folder, or one with results of ours";
+    let hint = "`--out DIR` writes elsewhere; nothing in this folder was changed";
+    let expected = "a new or empty folder, or one with Folkmoot results";
     if !path.is_dir() {
         return Err(refusal(path, "a file", expected, hint));
     }
@@ -251,7 +251,7 @@ fn refuse_strangers(path: &Path) -> Result<(), Error> {
     let strange = names.iter().find(|name| ![LOCK, SHARDS].contains(&name.as_str()) && !atomic::is_temporary(name));
     match strange {
         Some(name) if Manifest::read(path)?.is_none() => {
-            Err(refusal(path, format!("`{name}` and no manifest of ours"), expected, hint))
+            Err(refusal(path, format!("`{name}` and no Folkmoot manifest"), expected, hint))
         }
         _ => Ok(()),
     }
@@ -271,7 +271,7 @@ fn refuse_used(path: &Path, manifest: &Manifest) -> Error {
             "`--out DIR` writes elsewhere; this build cannot reproduce these results",
         );
     }
-    let hint = "`--resume` goes on with them, `--force` replaces them, `--out DIR` writes elsewhere";
+    let hint = "`--resume` continues them, `--force` replaces them, `--out DIR` writes elsewhere";
     refusal(path, found, "a new or empty folder", hint)
 }
 
@@ -293,6 +293,6 @@ pub fn refuse_more(path: &Path, there: u64, replicates: u64) -> Result<(), Error
     if there <= replicates {
         return Ok(());
     }
-    let hint = format!("`--replicates {there}` or more starts again and ends with these and more, `--force` replaces them");
-    Err(refusal(path, format!("{there} runs"), format!("at most {replicates}, as asked for"), hint))
+    let hint = format!("`--replicates {there}` or more keeps these runs, `--force` replaces them");
+    Err(refusal(path, format!("{there} runs"), format!("at most {replicates}, as requested"), hint))
 }

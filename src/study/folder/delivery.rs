@@ -115,5 +115,5 @@ fn written(folder: &Path) -> Hashes {
 pub fn refuse_results(folder: &Path) -> Result<(), Error> {
     let Some(manifest) = Manifest::read(folder)? else { return Ok(()) };
     let found = format!("results of `{}`", manifest.name);
-    Err(refusal(folder, found, "a folder for these tables alone", "`--out DIR` writes elsewhere"))
+    Err(refusal(folder, found, "a separate folder for these tables", "`--out DIR` writes elsewhere"))
 }

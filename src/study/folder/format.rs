@@ -77,7 +77,7 @@ pub fn refuse(format: Format) -> Result<(), Error> {
         return Ok(());
     }
     let hint = "build it without `--no-default-features`, or leave out `--format`";
-    Err(refusal("this build of folkmoot".as_ref(), "no Parquet", "the feature `parquet`", hint))
+    Err(refusal("this build of folkmoot".as_ref(), "no support for Parquet", "the feature `parquet`", hint))
 }
 
 /// Gives every table of a folder its Parquet copy, or takes away the Parquet copies of what was there before.

@@ -188,14 +188,14 @@ fn remove_stale(path: &Path, text: &str) -> bool {
 }
 
 fn busy(folder: &Path, path: &Path, method: Method) -> Error {
-    let mut hint = "wait for it to end, or `--out DIR` writes elsewhere".to_owned();
+    let mut hint = "wait for it to finish, or write elsewhere with `--out DIR`".to_owned();
     if let Ok(file) = File::open(path)
         && !matches!((method.flock)(&file), Err(TryLockError::WouldBlock))
         && let Some(holder) = read(&file).ok().and_then(|text| Holder::parse(&text))
     {
         hint += &format!("; if {holder} no longer runs, delete `{}`", path.display());
     }
-    refusal(folder, "another process that writes into it", "a folder for this process alone", hint)
+    refusal(folder, "another process writing to it", "a folder that is not in use", hint)
 }
 
 impl Drop for Lock {

@@ -262,7 +262,7 @@ impl Manifest {
         let Counts { ok, panicked, non_finite, timed_out, too_large } = self.runs;
         let total = [ok, panicked, non_finite, timed_out, too_large].into_iter().try_fold(0, u64::checked_add);
         let fits = total.is_some_and(|total| total <= self.asked());
-        (!fits).then(|| format!("more runs by status than the {} that were asked for", self.asked()))
+        (!fits).then(|| format!("more runs by status than the {} that were requested", self.asked()))
     }
 
     /// The file's text.

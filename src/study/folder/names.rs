@@ -67,12 +67,12 @@ impl Kind {
     pub fn needs(self) -> &'static str {
         match self {
             Kind::Map => "two levers whose values are combined",
-            Kind::Ribbon => "one lever of numbers with three values or more",
-            Kind::Multiples => "two levers, one of them of numbers, or a sampled design",
+            Kind::Ribbon => "one numeric lever with three or more values",
+            Kind::Multiples => "two levers, one of them numeric, or a sampled design",
             Kind::Intervals => "up to 60 settings",
-            Kind::Front => "two to 60 settings, and two metrics with a better side that have values",
-            Kind::Time => "`report_every`, a metric with values at dates, and up to 12 settings; `--by` takes fewer levers",
-            Kind::Ecdf => "up to 8 settings with several runs each, and a metric that is more than yes or no",
+            Kind::Front => "two to 60 settings, and two metrics that have a direction and values",
+            Kind::Time => "`report_every`, a metric with a time series, and up to 12 settings; `--by` selects fewer levers",
+            Kind::Ecdf => "up to 8 settings with several runs each, and a metric that is not just yes or no",
         }
     }
 }

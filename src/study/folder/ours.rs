@@ -98,8 +98,8 @@ pub fn place(folder: &Path, name: &str) -> Result<PathBuf, Error> {
     let path = folder.join(name);
     let parent = path.parent().unwrap_or(folder);
     if is_beyond_link(folder, name) {
-        let hint = "take the link away; `--out DIR` writes elsewhere";
-        return Err(refusal(parent, "a link, which is not followed", "a folder of ours, or nothing", hint));
+        let hint = "remove the link, or write elsewhere with `--out DIR`";
+        return Err(refusal(parent, "a link, which is not followed", "a folder written by Folkmoot, or nothing", hint));
     }
     fs::create_dir_all(parent).map_err(Error::io("make the folder", parent))?;
     Ok(path)

@@ -59,7 +59,7 @@ pub fn write(from: &Path, axes: &Axes, file: &mut File) -> Result<(), Error> {
         for (column, cell) in columns.iter_mut().zip(row.iter().map(unguarded)) {
             column
                 .push(cell)
-                .ok_or_else(|| Error::io("write as Parquet", from)(io::Error::other(format!("`{cell}` is no number"))))?;
+                .ok_or_else(|| Error::io("write as Parquet", from)(io::Error::other(format!("`{cell}` is not a number"))))?;
         }
         n += 1;
     }
@@ -221,6 +221,6 @@ mod tests {
         let reader = SerializedFileReader::new(File::open(&copy).expect("it is there")).expect("it is Parquet");
         assert_eq!(reader.metadata().file_metadata().schema_descr().num_columns(), 2);
         assert_eq!(cells(&copy).len(), 0);
-        assert!(written("point,x\na,b\n").is_err_and(|error| error.to_string().contains("`b` is no number")));
+        assert!(written("point,x\na,b\n").is_err_and(|error| error.to_string().contains("`b` is not a number")));
     }
 }

@@ -60,7 +60,7 @@ pub fn refuse_missing(folder: &Path) -> Result<(), Error> {
         return Ok(());
     }
     let hint = "`--force` runs it again and keeps them, `--out DIR` writes elsewhere";
-    Err(refusal(folder, "finished results without the course of every run", format!("`{RAW}`"), hint))
+    Err(refusal(folder, "finished results without a time series for each run", format!("`{RAW}`"), hint))
 }
 
 /// The first three cells of a row, with the commas behind them.

@@ -68,11 +68,11 @@ fn baseline(experiment: &Experiment, points: &[Point]) -> Result<Vec<(usize, Str
     let told = |message: &str, hint: &str| -> Problem { wrong(&first.1, message.to_owned()).hint(hint) };
     match settings.len() {
         1 => Ok(parts),
-        0 => Err(told("no setting that is run has these values", "take values that the levers list").into()),
+        0 => Err(told("no setting that is run has these values", "use values that the levers list").into()),
         n => Err(told(&format!("{n} settings have these values"), "name every lever").into()),
     }
 }
 
 fn levers(paths: &[&str]) -> String {
-    if paths.is_empty() { "the experiment has no levers".to_owned() } else { format!("there are `{}`", paths.join("`, `")) }
+    if paths.is_empty() { "the experiment has no levers".to_owned() } else { format!("the levers are `{}`", paths.join("`, `")) }
 }

@@ -83,9 +83,10 @@ impl Axis {
             DeValue::Array(values) => Domain::Listed(values.iter().map(|node| value(document, node)).collect::<Result<_, _>>()?),
             DeValue::Table(table) => spread(document, node, table, above)?,
             DeValue::String(_) | DeValue::Integer(_) | DeValue::Float(_) | DeValue::Boolean(_) | DeValue::Datetime(_) => {
-                let problem = document.problem(Some(node.span()), "expected a list of values, a range or a law, found one value");
+                let problem =
+                    document.problem(Some(node.span()), "expected a list of values, a range or a distribution, found one value");
                 return Err(problem
-                    .hint("a list has brackets, as in `[1, 2]`; what does not vary belongs into the scenario")
+                    .hint("a list has brackets, as in `[1, 2]`; a value that does not vary belongs in the scenario")
                     .into());
             }
         };
@@ -129,7 +130,7 @@ pub(super) fn value(document: &Document, node: &Node) -> Result<Value, Problems>
     let value = toml::Value::deserialize(ValueDeserializer::from(node.clone())).map_err(|_| {
         let problem =
             document.problem(Some(node.span()), format!("expected whole numbers up to {}, found a larger one", i64::MAX));
-        problem.hint("a seed beyond that stands in quotes")
+        problem.hint("write a larger seed in quotes")
     })?;
     Ok(Value { text: value.to_string(), span: Some(node.span()) })
 }
@@ -187,7 +188,7 @@ fn spread(document: &Document, node: &Node, table: &DeTable, above: &[Axis]) -> 
     let part = |table| ValueDeserializer::from(toml::Spanned::new(node.span(), DeValue::Table(table)));
     let form = Form::deserialize(part(written)).map_err(worded)?;
     let range = |bounds, unit| {
-        let hint = "`{ from = 1, to = 5, step = 2 }` stands for 1, 3 and 5";
+        let hint = "`{ from = 1, to = 5, step = 2 }` means 1, 3 and 5";
         let values = stepped(bounds, unit).map_err(|message| document.problem(Some(node.span()), message).hint(hint))?;
         Ok(Domain::Listed(values.map(|value| Value { span: Some(node.span()), ..value }).collect()))
     };
@@ -296,7 +297,7 @@ mod tests {
         for (text, message) in [
             ("[]", "expected at least one value, found none"),
             ("[1, 9223372036854775808]", "expected whole numbers up to 9223372036854775807, found a larger one"),
-            ("3", "expected a list of values, a range or a law, found one value"),
+            ("3", "expected a list of values, a range or a distribution, found one value"),
             ("{ from = 5, to = 1, step = 1 }", "expected up to 10000 steps from low to high, found -4.0"),
             ("{ from = 1, to = 5 }", "missing key `step`"),
             ("{ unifrom = [1, 2] }", "unknown word `unifrom`"),

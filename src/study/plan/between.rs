@@ -122,7 +122,7 @@ fn plain(node: &Node) -> Option<f64> {
 
 /// The axis that a word names, if its values are numbers.
 fn axis(word: &str, above: &[Axis]) -> Result<Bound, (String, &'static str)> {
-    const ABOVE: &str = "a bound names an axis that stands above it in the same table, by its path or the end of it";
+    const ABOVE: &str = "a bound can name an axis listed above it in the same table, by its path or the end of its path";
     let paths: Vec<&str> = above.iter().map(|axis| axis.path.as_str()).collect();
     let found = named(word, &paths).map_err(|message| (message, "write more of the path"))?;
     let place = found.ok_or_else(|| (format!("there is no axis `{word}` above this one"), ABOVE))?;
@@ -133,10 +133,7 @@ fn axis(word: &str, above: &[Axis]) -> Result<Bound, (String, &'static str)> {
     if in_numbers {
         return Ok(Bound::Axis(place));
     }
-    Err((
-        format!("expected an axis of numbers, found `{}`", above[place].path),
-        "numbers, shares, lengths and rates can be bounds",
-    ))
+    Err((format!("expected a numeric axis, found `{}`", above[place].path), "numbers, shares, lengths and rates can be bounds"))
 }
 
 #[cfg(test)]
@@ -204,15 +201,15 @@ mod tests {
         let to = |word: &str| format!("{{ from = 1, to = {word:?}, step = 1 }}");
         for (first, second, message) in [
             ("[1, 2]", to("b"), "there is no axis `b` above this one"),
-            ("[\"pro_rata\", \"deposit\"]", to("a"), "expected an axis of numbers, found `a`"),
+            ("[\"pro_rata\", \"deposit\"]", to("a"), "expected a numeric axis, found `a`"),
             ("[1, 2]", "{ from = 1, to = \"a\" }".to_owned(), "expected `from`, `to` and `step`, or `uniform` with two bounds"),
             ("[1, 2]", "{ from = 1, to = \"a\", step = 0 }".to_owned(), "expected a step above 0"),
             ("[0, 2]", to("a"), "expected bounds from low to high, found 1 and 0 for `b`, where a = 0"),
-            ("[1, 2]", "{ uniform = [0, \"a\"] }".to_owned(), "`b` is drawn from a law, and the design does not draw"),
+            ("[1, 2]", "{ uniform = [0, \"a\"] }".to_owned(), "`b` is drawn from a distribution, but the design does not sample"),
         ] {
             assert_eq!(settings(&Design::Grid, &[("a", first), ("b", &second)]), Err(message.to_owned()), "{first} {second}");
         }
         let zip = settings(&Design::Zip, &[("a", "[1, 2]"), ("b", &to("a"))]);
-        assert_eq!(zip, Err("the values of `b` depend on another axis, and `zip` takes lists".to_owned()));
+        assert_eq!(zip, Err("the values of `b` depend on another axis, but `zip` needs lists".to_owned()));
     }
 }

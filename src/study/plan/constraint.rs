@@ -78,7 +78,7 @@ mod tests {
         for (text, message) in [
             ("window", "expected a comparison such as `a.b <= c.d`, found none"),
             ("windov < 3", "`windov` is neither an axis nor a number"),
-            ("x < 3", "`x` is the end of several paths"),
+            ("x < 3", "`x` matches the end of several paths"),
         ] {
             assert_eq!(Constraint::parse(text, &["window", "a.x", "b.x"]).err().as_deref(), Some(message));
         }

@@ -83,7 +83,9 @@ impl Design {
         match self {
             Design::Grid => grid(axes),
             Design::Zip => zip(&axes.iter().map(listed).collect::<Result<Vec<&[Value]>, Wrong>>()?),
-            Design::Table(_) => Err(("a table has no axes beside it".to_owned(), "name the paths in its header")),
+            Design::Table(_) => {
+                Err(("a `table` design cannot be combined with other axes".to_owned(), "name the paths in its header"))
+            }
             Design::Random(_) | Design::LatinHypercube(_) | Design::Sobol(_) | Design::Morris(_) | Design::Saltelli(_) => {
                 self.samples_of(axes, seed)?.iter().map(setting).collect()
             }
@@ -117,11 +119,11 @@ impl Design {
 fn no_room(axis: &Axis, axes: &[Axis], above: &[Value], wrong: &str) -> Wrong {
     let at: Vec<String> = axes.iter().zip(above).map(|(axis, value)| format!("{} = {}", axis.path, value.text)).collect();
     let message = format!("{wrong} for `{}`, where {}", axis.path, at.join(", "));
-    (message, "let the bounds of the other axis begin where this one's end")
+    (message, "choose ranges in which the lower bound never exceeds the upper bound")
 }
 
 fn few(n: usize, axes: &[Axis]) -> Result<usize, Wrong> {
-    const HINT: &str = "take fewer, or several experiments";
+    const HINT: &str = "use fewer values, or split the experiment";
     if !(1..=MOST).contains(&n) {
         return Err((format!("expected 1 to {MOST} settings, found {n}"), HINT));
     }
@@ -134,12 +136,12 @@ fn few(n: usize, axes: &[Axis]) -> Result<usize, Wrong> {
 fn even(n: usize, dimensions: usize) -> Result<usize, Wrong> {
     if dimensions > DIMENSIONS {
         let found = format!("expected at most {DIMENSIONS} dimensions, found {dimensions}");
-        return Err((found, "`latin_hypercube` has no such bound; `morris` tells which axes can be left out"));
+        return Err((found, "`latin_hypercube` has no such limit; `morris` shows which axes can be left out"));
     }
     if !n.is_power_of_two() {
         return Err((
             format!("expected a power of two, found {n} samples"),
-            "Sobol' points are even in blocks of 2, 4, 8, 16 ...",
+            "Sobol' points are evenly spread only in blocks of 2, 4, 8, 16 ...",
         ));
     }
     Ok(n)
@@ -151,14 +153,14 @@ fn listed(axis: &Axis) -> Result<&[Value], Wrong> {
         Domain::Listed(values) => Ok(values),
         Domain::Drawn(..) => Err(drawn(axis)),
         Domain::Between(_) => {
-            let message = format!("the values of `{}` depend on another axis, and `zip` takes lists", axis.path);
-            Err((message, "`grid` takes every value with every other; `table` takes rows as they are"))
+            let message = format!("the values of `{}` depend on another axis, but `zip` needs lists", axis.path);
+            Err((message, "`grid` combines every value with every other; `table` uses the rows as given"))
         }
     }
 }
 
 fn drawn(axis: &Axis) -> Wrong {
-    let message = format!("`{}` is drawn from a law, and the design does not draw", axis.path);
+    let message = format!("`{}` is drawn from a distribution, but the design does not sample", axis.path);
     (message, "add `design = { latin_hypercube = { samples = 64 } }` to its table, or give a list")
 }
 
@@ -188,7 +190,7 @@ fn zip(values: &[&[Value]]) -> Result<Vec<Vec<Value>>, Wrong> {
     let n = values[0].len();
     if let Some(other) = values.iter().find(|values| values.len() != n) {
         let message = format!("expected axes of equal length, found {n} values and {}", other.len());
-        return Err((message, "`zip` takes the first values together, then the second; `grid` takes all combinations"));
+        return Err((message, "`zip` pairs the first values, then the second, and so on; `grid` uses all combinations"));
     }
     Ok((0..n).map(|idx| values.iter().map(|values| values[idx].clone()).collect()).collect())
 }
@@ -222,7 +224,7 @@ mod tests {
         let drawn = Axis { levels, ..axis("c", &[]) };
         let message = |design: &Design, axes: &[Axis]| design.settings(axes, 1).expect_err("it does not fit").0;
         assert_eq!(message(&Design::Zip, &axes), "expected axes of equal length, found 2 values and 3");
-        assert_eq!(message(&Design::Grid, &[drawn]), "`c` is drawn from a law, and the design does not draw");
+        assert_eq!(message(&Design::Grid, &[drawn]), "`c` is drawn from a distribution, but the design does not sample");
         assert_eq!(message(&Design::Sobol(Samples { samples: 12 }), &axes), "expected a power of two, found 12 samples");
         assert_eq!(message(&Design::Random(Samples { samples: 0 }), &axes), "expected 1 to 100000 settings, found 0");
     }

@@ -148,7 +148,7 @@ impl<'t> Experiment<'t> {
         let mut top = Top::deserialize(ValueDeserializer::from(node)).map_err(|error| document.worded(&error, None))?;
         if *top.schema.get_ref() != SCHEMA {
             let message = format!("expected schema {SCHEMA}, found {}", top.schema.get_ref());
-            return Err(document.problem(Some(top.schema.span()), message).hint("this version reads one format").into());
+            return Err(document.problem(Some(top.schema.span()), message).hint("this version reads only that schema").into());
         }
         let _ = (&top.baseline, &top.levers, &top.worlds);
         top.seed = instead.seed.map(Seed).or(top.seed);
@@ -182,7 +182,7 @@ impl<'t> Experiment<'t> {
             let (shown, problem) =
                 (self.scenario.display().to_string(), |what| self.document.problem(Some(self.top.scenario.span()), what));
             if error.kind() == ErrorKind::NotFound {
-                let hint = "it is looked for from the folder of the experiment; `folkmoot new partnership` writes one";
+                let hint = "the path is relative to the experiment's folder; `folkmoot new partnership` writes a scenario";
                 return problem(format!("expected a scenario, found nothing at `{shown}`")).hint(hint).into();
             }
             let found = unreadable(&shown, &error);
@@ -223,7 +223,7 @@ const REPORT_EVERY: &str = "report_every";
 
 /// Keys that no axis may have.
 const NO_AXES: [(&str, &str); 2] =
-    [("schema", "it says how the file is written"), ("replicates", "say `replicates` at the top of the experiment")];
+    [("schema", "it identifies the file format"), ("replicates", "set `replicates` at the top of the experiment")];
 
 fn section(document: &mut Document, name: &str, folder: &Path) -> Result<Section, Problems> {
     let Some(node) = document.root.get(name) else { return Ok(Section::default()) };
@@ -245,7 +245,7 @@ fn section(document: &mut Document, name: &str, folder: &Path) -> Result<Section
     }
     if let (Design::Table(file), true) = (&section.design, problems.is_empty()) {
         if let Some(axis) = section.axes.first() {
-            let problem = document.problem(Some(axis.span.clone()), "a table has no axes beside it");
+            let problem = document.problem(Some(axis.span.clone()), "a `table` design cannot be combined with other axes");
             return Err(problem.hint("name the path in the table's header").into());
         }
         table::read(&folder.join(file), document, &mut section)?;
@@ -259,7 +259,7 @@ fn section(document: &mut Document, name: &str, folder: &Path) -> Result<Section
     let repeated = section.axes.iter().filter(|_| section.design == Design::Grid).filter_map(|axis| {
         let value = axis.repeated()?;
         let span = value.span.clone().unwrap_or(axis.span.clone());
-        Some(document.problem(Some(span), format!("the value `{}` is there twice", value.text)).hint("take one of the two out"))
+        Some(document.problem(Some(span), format!("the value `{}` appears twice", value.text)).hint("remove one of the two"))
     });
     report::extend(&mut problems, Severity::Error, repeated);
     if problems.is_empty() { Ok(section) } else { Err(Problems(problems)) }

@@ -107,7 +107,7 @@ pub fn short(path: &str, paths: &[&str]) -> String {
 pub fn named(word: &str, paths: &[&str]) -> Result<Option<usize>, String> {
     let mut matching = (0..paths.len()).filter(|&idx| ends_in(paths[idx], word));
     match (matching.next(), matching.next()) {
-        (Some(_), Some(_)) => Err(format!("`{word}` is the end of several paths")),
+        (Some(_), Some(_)) => Err(format!("`{word}` matches the end of several paths")),
         (found, _) => Ok(found),
     }
 }

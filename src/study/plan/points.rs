@@ -178,7 +178,7 @@ impl Plan {
         let seeds = Seeds::of(experiment, seed_of_design, &levers, &worlds);
         if levers.len().saturating_mul(worlds.len()) > design::MOST {
             let found = format!("{} settings of levers in {} worlds are more than {}", levers.len(), worlds.len(), design::MOST);
-            return Err(document.problem(None, found).hint("take fewer, or several experiments").into());
+            return Err(document.problem(None, found).hint("use fewer values, or split the experiment").into());
         }
         let constraints = constraints(experiment)?;
         // Whatever else is said of a part that was taken out, the scenario is the same.
@@ -217,7 +217,7 @@ impl Plan {
                     let before = self.points[place].values.join(", ");
                     let message = format!("{} means the same as {before}", point.values.join(", "));
                     let span = experiment.axes().next().map(|axis| axis.span.clone());
-                    problems.push(document.problem(span, message).hint("take one of the two out"));
+                    problems.push(document.problem(span, message).hint("remove one of the two"));
                 }
                 if problems.len() >= TOLD {
                     return Err(Problems(problems));
@@ -265,8 +265,9 @@ impl Plan {
             }
         }
         if self.dated.is_empty() {
-            let message = "no metric that is reported has a value at reporting dates";
-            let hint = "`folkmoot metrics` says which have one (`run and series`): name one under `metrics`, or leave this out";
+            let message = "none of the reported metrics has a time series";
+            let hint =
+                "`folkmoot metrics` marks those that have one (`run and series`): add one to `metrics`, or remove this key";
             return Err(experiment.document.problem(Some(every.span()), message).hint(hint).into());
         }
         Ok(())
@@ -340,7 +341,7 @@ fn heads(experiment: &Experiment, base: &Scenario) -> Result<Vec<AxisHead>, Prob
     for (end, name) in &experiment.top.names {
         if !matches!(named(end.get_ref(), &paths), Ok(Some(_))) {
             let problem = experiment.document.problem(Some(end.span()), format!("expected an axis, found `{}`", end.get_ref()));
-            return Err(problem.hint("name an axis by its path, or by an end that no other has").into());
+            return Err(problem.hint("name an axis by its path, or by a unique end of its path").into());
         }
         names.insert(end.get_ref().clone(), name.clone());
     }
@@ -370,8 +371,8 @@ fn constraints(experiment: &Experiment) -> Result<Vec<Constraint>, Problems> {
     let paths: Vec<&str> = experiment.axes().map(|axis| axis.path.as_str()).collect();
     let parse = |text: &toml::Spanned<String>| {
         let hint = || match paths.first() {
-            Some(path) => format!("a side is a number, or an axis by its path or the end of it, such as `{path}`"),
-            None => "the experiment has no axes: leave constraints out".to_owned(),
+            Some(path) => format!("each side is a number or an axis, named by its path or the end of its path, such as `{path}`"),
+            None => "the experiment has no axes: remove the constraints".to_owned(),
         };
         let problem = |wrong: String| experiment.document.problem(Some(text.span()), wrong).hint(hint());
         Constraint::parse(text.get_ref(), &paths).map_err(|wrong| problem(wrong).into())

@@ -46,7 +46,7 @@ impl Provenance {
     pub fn of(path: &Path, seed: u64, rows: &[&[String]]) -> Result<Provenance, Error> {
         let unread = |problems: folkmoot_model::scenario::Problems| {
             let found = problems.0.first().map_or_else(String::new, |problem| problem.message.clone());
-            refusal(path, format!("one that says: {found}"), "the experiment of the sweep", AGAIN)
+            refusal(path, format!("one with an error: {found}"), "the experiment of the sweep", AGAIN)
         };
         let source = text(path).map_err(unread)?;
         let shown = path.display().to_string();
@@ -57,7 +57,12 @@ impl Provenance {
         let (way, inputs, groups) = match (levers.is_for_sensitivity(), worlds.is_for_sensitivity()) {
             (true, true) => {
                 let hint = "put all axes into one of the two tables, and sweep again";
-                return Err(refusal(path, "a design for levers and another for worlds", "one design of walks or blocks", hint));
+                return Err(refusal(
+                    path,
+                    "a design for levers and another for worlds",
+                    "a single Morris or Saltelli design",
+                    hint,
+                ));
             }
             (false, false) => {
                 let all = Group { at: String::new(), rows: (0..rows.len()).collect() };
@@ -77,7 +82,7 @@ impl Provenance {
     }
 }
 
-const AGAIN: &str = "`folkmoot sweep EXPERIMENT --force` makes the tables anew";
+const AGAIN: &str = "`folkmoot sweep EXPERIMENT --force` recreates the tables";
 
 type DesignRows = Vec<Vec<Value>>;
 
@@ -90,13 +95,13 @@ fn compare(rows: &[&[String]], [levers, worlds]: &[DesignRows; 2], paths: &[&str
     let all = levers.len() * worlds.len();
     if rows.len() != all {
         let found = format!("{} of its {all} rows", rows.len());
-        let hint = "constraints take rows out of a design; let a bound refer to another axis instead: `folkmoot sweep --help`";
+        let hint = "constraints remove rows from a design; let a bound refer to another axis instead: `folkmoot sweep --help`";
         return Err(refusal(path, found, "every row of the design", hint));
     }
     let planned = levers.iter().flat_map(|lever| worlds.iter().map(move |world| lever.iter().chain(world)));
     for (values, row) in planned.zip(rows) {
         if all_shown(paths, values) != **row {
-            let found = "rows that the design does not give; another version may have made them";
+            let found = "rows that the design does not produce; another version may have written them";
             return Err(refusal(path, found, "the rows of the design", AGAIN));
         }
     }

@@ -130,7 +130,8 @@ impl TargetTable {
         let batch = self.batch.unwrap_or((self.min / 2).max(1));
         if self.min < 2 || self.max < self.min || batch < 1 {
             return Err(E::custom(
-                "expected `min` from 2, `max` from `min` and `batch` from 1\n`{ min = 50, max = 1000, until = { metric = \"captured\", half_width = 0.05 } }` is one",
+                "expected `min` of at least 2, `max` of at least `min` and `batch` of at least 1\nfor example `{ min \
+                     = 50, max = 1000, until = { metric = \"captured\", half_width = 0.05 } }`",
             ));
         }
         if level >= 1.0 {

@@ -21,10 +21,10 @@ impl Shard {
         let numbers = text.split_once('/').and_then(|(number, of)| Some((number.parse().ok()?, of.parse().ok()?)));
         let (number, of) = numbers.ok_or("expected I/N such as `0/8`, or `env/8`")?;
         if !(1..=MOST).contains(&of) {
-            return Err(format!("expected 1 to {MOST} parts, found {of}"));
+            return Err(format!("expected 1 to {MOST} shards, found {of}"));
         }
         if number >= of {
-            return Err(format!("expected `0/{of}` to `{}/{of}`, as parts count from 0", of - 1));
+            return Err(format!("expected `0/{of}` to `{}/{of}`, as shards count from 0", of - 1));
         }
         Ok(Shard { number, of })
     }

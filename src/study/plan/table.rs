@@ -15,7 +15,7 @@ pub fn read(path: &Path, document: &mut Document, section: &mut Section) -> Resu
     let shown = path.display().to_string();
     if !path.exists() {
         let problem = document.problem(section.span.clone(), format!("expected a table, found nothing at `{shown}`"));
-        return Err(problem.hint("the path starts from the folder of the experiment").into());
+        return Err(problem.hint("the path is relative to the experiment's folder").into());
     }
     let PointTable { text, paths, rows, warnings } = PointTable::read(path, design::MOST, MAX_AXES)?;
     let offset = document.add_file(&shown, text);

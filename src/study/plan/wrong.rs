@@ -14,7 +14,7 @@ pub fn refuse_two_seeds(experiment: &Experiment, instead: Instead) -> Result<(),
     };
     let other = if instead.seed.is_some() { "by `--seed`" } else { "by `seed` at the top of the experiment" };
     let message = format!("the seed is set twice: by this axis and {other}");
-    Err(experiment.document.problem(Some(axis.span.clone()), message).hint("leave one of the two out").into())
+    Err(experiment.document.problem(Some(axis.span.clone()), message).hint("remove one of the two").into())
 }
 
 /// The problem of constraints that no point meets, at the one that leaves out the most.
@@ -25,7 +25,7 @@ pub fn none_left(experiment: &Experiment, constraints: &[Constraint], all: &[Com
     let span = worst.map(|(_, at)| experiment.top.constraints[at].span());
     let problem = experiment.document.problem(span, format!("none of {n} points meets the constraints"));
     let count = worst.map_or(0, |(count, _)| count);
-    problem.hint(format!("this one leaves out {count} of them: take it out, or give its axes other values"))
+    problem.hint(format!("this constraint excludes {count} of them: remove it, or give its axes other values"))
 }
 
 /// Refuses more runs than anybody can wait for, or read.
@@ -34,7 +34,7 @@ pub fn refuse_runs(document: &Document, points: usize, replicates: u64) -> Resul
         return Ok(());
     }
     let message = format!("expected at most {MOST_RUNS} runs in all, found {replicates} replicates of {points} points");
-    Err(document.at("replicates", message).hint("an interval hardly gets shorter after some thousands").into())
+    Err(document.at("replicates", message).hint("intervals narrow very little beyond a few thousand replicates").into())
 }
 
 /// Adds the problems of a point, once each, and put where the experiment says what is wrong.
@@ -54,7 +54,7 @@ pub fn tell(problems: &mut Vec<Problem>, found: Problems, experiment: &Experimen
                 let said = experiment.document.problem(Some(span), problem.message.clone());
                 let hint = match axis.levels {
                     Domain::Drawn(_, Form { whole: false, unit: Some(_) }) if !in_path => {
-                        Some("add `whole = true` to the law: such numbers have no fractions".to_owned())
+                        Some("add `whole = true` to the distribution: this key takes whole numbers".to_owned())
                     }
                     _ => problem.hint.clone(),
                 };

@@ -45,7 +45,7 @@ pub fn room_for(most: usize, bytes: f64) -> Result<usize, Error> {
     if bytes <= there {
         return Ok((there / bytes) as usize);
     }
-    let hint = "end other programs, or take a machine with more; `folkmoot check` says what makes a scenario large";
+    let hint = "close other programs, or use a machine with more memory; `folkmoot check` shows what makes a scenario large";
     let expected = format!("{} of memory for one run", in_bytes(bytes));
     Err(refusal(Path::new("this machine"), in_bytes(there), expected, hint))
 }

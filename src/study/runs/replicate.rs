@@ -238,11 +238,11 @@ impl<'s> Worker<'s> {
             }
             let open = scratch.simulation.world().n_open();
             if overflows(self.scenario.demand.parties, open) {
-                let most = "and every party keeps something for each: more than a run may take";
-                return Some((Status::TooLarge, format!("{open} proposals were open at a time, {most}")));
+                let most = "and every member keeps state for each: this exceeds the memory limit of a run";
+                return Some((Status::TooLarge, format!("{open} proposals were open at once, {most}")));
             }
             if let Some((_, limit)) = clock.filter(|(clock, limit)| clock.elapsed() >= *limit) {
-                return Some((Status::TimedOut, format!("not at its end after {} s", limit.as_secs_f64())));
+                return Some((Status::TimedOut, format!("not finished after {} s", limit.as_secs_f64())));
             }
         }
         self.columns.all().zip(&mut run.metrics).for_each(|(column, value)| *value = column.value(&scratch.record));
@@ -334,7 +334,7 @@ mod tests {
         let stop = AtomicBool::new(false);
         let run = |limit| Worker::new(&scenario, &stop).with_limit(limit).run(3).expect("nobody gives it up");
         let cut = run(Some(Duration::ZERO));
-        assert_eq!((cut.status, cut.note.as_str()), (Status::TimedOut, "not at its end after 0 s"));
+        assert_eq!((cut.status, cut.note.as_str()), (Status::TimedOut, "not finished after 0 s"));
         assert!(cut.metrics.iter().chain(&cut.series).all(Option::is_none));
         assert_eq!(run(Some(Duration::from_secs(600))), run(None));
     }

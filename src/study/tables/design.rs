@@ -21,7 +21,7 @@ impl Tables {
         let mut rows = Vec::new();
         table.each(|_, row| {
             let at = numbers.get(&row[place]).ok_or_else(|| {
-                let hint = "both tables must be of the same sweep";
+                let hint = "both tables must come from the same sweep";
                 refusal(&path, format!("the point `{}`", &row[place]), "points of `points.csv`", hint)
             })?;
             rows.push(*at);

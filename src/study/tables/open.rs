@@ -30,8 +30,8 @@ impl Tables {
         let dictionary = Dictionary::of(folder)?;
         if manifest.is_some() && !folder.join(COLUMNS).is_file() {
             // Without it worlds would pass for levers, and another setting for the best.
-            let hint = "bring it back; with manifest.json taken away too, the tables are read as they are";
-            let expected = "the table that says which axes are levers and which are worlds";
+            let hint = "restore the file, or remove manifest.json too, to read the tables as they are";
+            let expected = "the table that lists which axes are levers and which are worlds";
             return Err(refusal(&folder.join(COLUMNS), "nothing", expected, hint));
         }
         let table = folder.join(POINTS);
@@ -65,25 +65,25 @@ impl Tables {
 /// Refuses what is no result folder, or not yet a whole one.
 fn refuse_unready(folder: &Path, manifest: Option<&Manifest>) -> Result<(), Error> {
     let expected = "a result folder with a table `runs.csv`";
-    let hint = "`folkmoot run` and `folkmoot sweep` leave one below `output/`";
+    let hint = "`folkmoot run` and `folkmoot sweep` write one under `output/`";
     if !folder.is_dir() {
         let found = if folder.exists() { "a file" } else { "nothing" };
         return Err(refusal(folder, found, expected, hint));
     }
     if let Some(manifest) = manifest {
         if let Some(shard) = manifest.sweep.as_ref().and_then(|sweep| sweep.shard.as_ref()) {
-            let hint = "`folkmoot merge` puts the parts together";
-            return Err(refusal(folder, format!("part {shard} of a sweep"), "the whole", hint));
+            let hint = "`folkmoot merge` combines the shards";
+            return Err(refusal(folder, format!("shard {shard} of a sweep"), "a whole sweep", hint));
         }
         // This build cannot finish the runs of another model, so those are read as far as they go.
         if manifest.status != State::Complete && manifest.is_current_model() {
             let found = format!("{} of {} runs ({})", manifest.runs.total(), manifest.asked(), manifest.status.word());
-            return Err(refusal(folder, found, "finished results", format!("`{} --resume` goes on", manifest.command)));
+            return Err(refusal(folder, found, "finished results", format!("`{} --resume` continues", manifest.command)));
         }
     }
     if !folder.join(RUNS).is_file() {
         if folder.join(SHARDS).is_dir() {
-            return Err(refusal(folder, "parts of a sweep", "the whole", "`folkmoot merge` puts them together"));
+            return Err(refusal(folder, "shards of a sweep", "a whole sweep", "`folkmoot merge` combines them"));
         }
         return Err(refusal(folder, "a folder without it", expected, hint));
     }
@@ -96,8 +96,8 @@ fn refuse_other_counts(path: &Path, runs: Counts, found: [u64; 2]) -> Result<(),
     if said == found {
         return Ok(());
     }
-    let expected = format!("{}, as manifest.json says", count(said));
-    let hint = "`folkmoot verify` says what was changed; with manifest.json taken away, the tables are read as they are";
+    let expected = format!("{}, as recorded in manifest.json", count(said));
+    let hint = "`folkmoot verify` shows what was changed; remove manifest.json to read the tables as they are";
     Err(refusal(path, count(found), expected, hint))
 }
 
@@ -156,7 +156,7 @@ fn points(path: &Path, varies_seed: bool) -> Result<(Vec<String>, Vec<Point>), E
     let mut ids: Vec<&str> = points.iter().map(|point| point.id.as_str()).collect();
     ids.sort_unstable();
     if let Some(twice) = ids.windows(2).find(|pair| pair[0] == pair[1]) {
-        return Err(refusal(path, format!("`{}` twice", twice[0]), "points that differ", "each point has one row"));
+        return Err(refusal(path, format!("`{}` twice", twice[0]), "distinct points", "each point has one row"));
     }
     let paths = table.header.iter().enumerate().filter(|(place, _)| is_axis(*place)).map(|(_, name)| name.clone()).collect();
     Ok((paths, points))
@@ -210,7 +210,7 @@ fn rows(
         let at = match known.get(id) {
             Some(at) => *at,
             None if points.is_some() => {
-                let hint = "both tables must be of the same sweep";
+                let hint = "both tables must come from the same sweep";
                 let text = format!("the point `{id}` in line {line}");
                 return Err(refusal(path, text, "points of `points.csv`", hint));
             }
@@ -253,8 +253,8 @@ fn refuse_contradiction(
         if read::number(found).is_ok_and(|found| read::number(said) == Ok(found)) {
             continue;
         }
-        let expected = format!("`{said}`, as points.csv says of the point `{}`", point.id);
-        let hint = "one of the two tables was changed; `folkmoot verify` says which rows are as they were run";
+        let expected = format!("`{said}`, as in points.csv for the point `{}`", point.id);
+        let hint = "one of the two tables was changed; `folkmoot verify` shows which rows are unmodified";
         return Err(refusal(path, format!("`{found}` in line {line} as `{name}`"), expected, hint));
     }
     Ok(())
@@ -292,7 +292,7 @@ fn by_point(path: &Path, n_points: usize, rows: &[(u32, u64)]) -> Result<Vec<Vec
         rows.sort_unstable();
         if let Some(twice) = rows.windows(2).find(|pair| pair[0].0 == pair[1].0) {
             let found = format!("replicate {} of a point twice", twice[0].0);
-            let hint = "take one of the two out; `folkmoot merge` puts parts together without doubles";
+            let hint = "remove one of the two; `folkmoot merge` combines shards without duplicates";
             return Err(refusal(path, found, "each replicate of a point once", hint));
         }
     }

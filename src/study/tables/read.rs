@@ -28,8 +28,8 @@ impl Cells {
             reader.headers().map_err(|error| broken(path, error))?.iter().map(unguarded).map(str::to_owned).collect();
         let twice = header.iter().enumerate().find(|(place, name)| header[..*place].contains(name));
         if let Some((_, name)) = twice {
-            let hint = "each column has a name of its own";
-            return Err(refusal(path, format!("the column `{name}` twice"), "columns that differ", hint));
+            let hint = "give each column a unique name";
+            return Err(refusal(path, format!("the column `{name}` twice"), "distinct column names", hint));
         }
         Ok(Cells { path: path.to_owned(), header })
     }
@@ -66,7 +66,7 @@ fn broken(path: &Path, error: csv::Error) -> Error {
     let line = error.position().map_or_else(String::new, |position| format!(" in line {}", position.line()));
     let found = match error.kind() {
         csv::ErrorKind::UnequalLengths { expected_len, len, .. } => format!("{len} cells instead of {expected_len}{line}"),
-        csv::ErrorKind::Utf8 { .. } => format!("bytes that are no UTF-8{line}"),
+        csv::ErrorKind::Utf8 { .. } => format!("bytes that are not UTF-8{line}"),
         _ => return Error::io("read", path)(error.into()),
     };
     let hint = "write the table again; another program's `runs.csv` needs one header line with `point`, `replicate`, `status` and a column for each metric";
@@ -85,8 +85,8 @@ pub fn no_column(path: &Path, name: &str, header: &[String]) -> Error {
 
 /// The problem of a cell that is no number.
 pub fn no_number(path: &Path, column: &str, line: usize, found: &str) -> Error {
-    let hint = "an empty cell says that there is no value";
-    refusal(path, format!("`{found}` in line {line}"), format!("a number of `{column}`"), hint)
+    let hint = "leave the cell empty if there is no value";
+    refusal(path, format!("`{found}` in line {line}"), format!("a number in `{column}`"), hint)
 }
 
 /// Largest number that is read: the squares of a billion of them add up to one.

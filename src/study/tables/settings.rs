@@ -216,9 +216,12 @@ impl Settings {
     pub fn beside(&self) -> String {
         match self.n_beside {
             [_, 0 | 1] => String::new(),
-            [least, most] if least == most => format!("each over {most} settings of the other levers"),
+            [least, most] if least == most => format!("each averaged over {most} settings of the other levers"),
             [least, most] => {
-                format!("each over {least} to {most} settings of the other levers, differences over those that both have")
+                format!(
+                    "each averaged over {least} to {most} settings of the other levers, differences over those that both \
+                     have"
+                )
             }
         }
     }
@@ -296,7 +299,7 @@ impl<'t> Numbers<'t> {
 }
 
 fn doubled(one: &str, other: &str) -> Error {
-    let hint = "give what tells them apart a column of its own in `points.csv`";
+    let hint = "add a column to `points.csv` for the input that distinguishes them";
     let found = format!("the same values at `{one}` and `{other}`");
     refusal("points.csv".as_ref(), found, "points that differ in an axis", hint)
 }
@@ -307,10 +310,10 @@ pub fn no_axis(place: &str, word: &str, paths: &[&str]) -> Error {
     let near = nearest_or_all(word, &ends).filter(|hint| hint.starts_with("did"));
     let many = paths.iter().filter(|path| path.ends_with(&format!(".{word}"))).count() > 1;
     let (found, hint) = match (many, near) {
-        (true, _) => (format!("`{word}`, which is the end of several"), "write more of the path".to_owned()),
+        (true, _) => (format!("`{word}`, which matches the end of several paths"), "write more of the path".to_owned()),
         (false, Some(hint)) => (format!("`{word}`"), hint),
         (false, None) if paths.is_empty() => (format!("`{word}`"), "these results have no axis: nothing was varied".to_owned()),
-        (false, None) => (format!("`{word}`"), format!("there are `{}`", paths.join("`, `"))),
+        (false, None) => (format!("`{word}`"), format!("the axes are `{}`", paths.join("`, `"))),
     };
     refusal(place.as_ref(), found, "an axis of the tables", hint)
 }

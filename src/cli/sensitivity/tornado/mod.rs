@@ -40,9 +40,9 @@ pub fn of_scenario(args: &Args) -> Result<ExitCode, Failure> {
     let (scenario, numbers) = Scenario::load_with_parameters(&args.target, &edits)?;
     let assumptions: Vec<Parameter> = numbers.into_iter().filter(|said| args.all || !said.by_author).collect();
     if assumptions.is_empty() {
-        let (place, found) = (args.target.display().to_string(), "none, its author set them all");
-        let hint = "`--all` varies those that are set too";
-        return Err(Failure::wrong(&place, found, "numbers that are left open", hint));
+        let (place, found) = (args.target.display().to_string(), "none: the scenario sets them all");
+        let hint = "`--all` also varies the parameters that the scenario sets";
+        return Err(Failure::wrong(&place, found, "parameters left at their defaults", hint));
     }
     let metrics = metrics(args, &scenario)?;
     let out = args.out.clone().unwrap_or_else(|| Path::new("output").join(format!("{}-assumptions", scenario.name)));
@@ -84,7 +84,7 @@ pub fn refuse_strangers(out: &Path) -> Result<(), Failure> {
     match names.iter().find(|name| !ours || !left(name)) {
         None => Ok(()),
         Some(name) => {
-            let expected = "a new or empty folder, or one of a tornado";
+            let expected = "a new or empty folder, or one with a tornado analysis";
             Err(Failure::wrong(&out.display().to_string(), &format!("`{name}`"), expected, "`--out DIR` writes elsewhere"))
         }
     }

@@ -14,7 +14,7 @@ const LISTED: usize = 12;
 pub fn rests_on(report: &Report) -> String {
     let (days, seed) = (report.scenario.clock.days(report.scenario.horizon), report.scenario.seed);
     format!(
-        "{} numbers, {} versions of {} of {days} days each under the same dice, seed {seed}.",
+        "{} parameters, {} variants with {} of {days} days each, common random numbers, seed {seed}.",
         report.assumptions.len(),
         report.found.versions,
         count(report.replicates as usize, "run", "runs")
@@ -24,10 +24,10 @@ pub fn rests_on(report: &Report) -> String {
 /// The whole.
 pub fn in_words(report: &Report, all: bool) -> String {
     let mut text: String = report.found.outcomes.iter().map(|outcome| sentence(report, outcome)).collect();
-    let of = if all { "numbers of the scenario" } else { "numbers that the scenario leaves to defaults" };
+    let of = if all { "parameters of the scenario" } else { "parameters left at their defaults" };
     let how = format!(
-        "{} Of the {of} each alone was halved and doubled, or moved as far towards it as the scenario allows. In brackets: 95 % \
-         intervals of the paired difference; * is told from chance after Holm's adjustment for all versions.",
+        "{} The {of} were halved and doubled one at a time, or moved as far as the scenario allows. In brackets: 95 \
+             % intervals of the paired difference; * significant at 95 % after Holm's adjustment over all variants.",
         rests_on(report)
     );
     text += &format!("\n{}\n\n{}", report.scenario.question, wrapped(&how, ""));
@@ -37,16 +37,23 @@ pub fn in_words(report: &Report, all: bool) -> String {
     let names =
         |numbers: &[usize]| numbers.iter().map(|&idx| report.assumptions[idx].path.as_str()).collect::<Vec<&str>>().join(", ");
     if !report.found.idle.is_empty() {
-        let idle = format!("{} of them change none of these in any run: {}", report.found.idle.len(), names(&report.found.idle));
+        let idle = format!(
+            "{} parameters change none of these metrics in any run: {}",
+            report.found.idle.len(),
+            names(&report.found.idle)
+        );
         text += &format!("\n{}", wrapped(&idle, ""));
     }
     if !report.found.fixed.is_empty() {
-        text += &format!("\n{} were not varied, being 0 or allowed no other value.\n", report.found.fixed.len());
+        text += &format!(
+            "\n{} parameters were not varied, because they are 0 or can take no other value.\n",
+            report.found.fixed.len()
+        );
     }
     if report.found.failed > 0 {
         text += &format!("\n{} runs failed and are not counted.\n", report.found.failed);
     }
-    text + &format!("\nEvery difference stands in sensitivity.csv.\nAgain: {}\n", report.again)
+    text + &format!("\nAll differences are in sensitivity.csv.\nAgain: {}\n", report.again)
 }
 
 /// The answer in one line.
@@ -54,7 +61,7 @@ pub fn sentence(report: &Report, outcome: &Outcome) -> String {
     let id = &outcome.metric.id;
     let sure: Vec<&Swing> = outcome.bars.iter().filter(|bar| bar.told()).collect();
     let Some((first, rest)) = sure.split_first() else {
-        return format!("{id} hangs on none of the {} numbers by more than chance\n", report.assumptions.len());
+        return format!("{id} depends significantly on none of the {} parameters\n", report.assumptions.len());
     };
     let name = |bar: &&Swing| report.assumptions[bar.assumption].path.clone();
     let unit = outcome.metric.unit;
@@ -62,7 +69,7 @@ pub fn sentence(report: &Report, outcome: &Outcome) -> String {
         first.ends.iter().map(|end| format!("{}{} at {}", signed(unit, end.paired.difference), apart(unit), end.to)).collect();
     let then: Vec<String> = rest.iter().take(2).map(name).collect();
     let then = if then.is_empty() { String::new() } else { format!("; then on {}", then.join(" and ")) };
-    format!("{id} hangs most on {}: {}{then}\n", name(first), ends.join(", "))
+    format!("{id} depends most on {}: {}{then}\n", name(first), ends.join(", "))
 }
 
 fn signed(unit: Unit, number: f64) -> String {
@@ -73,7 +80,7 @@ fn signed(unit: Unit, number: f64) -> String {
 fn table(report: &Report, outcome: &Outcome) -> String {
     let unit = outcome.metric.unit;
     let base = outcome.base.map_or_else(|| "no value".to_owned(), |base| full(unit, base));
-    let mut rows = vec![["number", "as it is", "half", "double", ""].map(str::to_owned)];
+    let mut rows = vec![["parameter", "current", "half", "double", ""].map(str::to_owned)];
     for bar in outcome.bars.iter().take(LISTED) {
         let said = &report.assumptions[bar.assumption];
         let cell =
@@ -82,9 +89,9 @@ fn table(report: &Report, outcome: &Outcome) -> String {
         rows.push([said.path.clone(), said.shown(), cell("half"), cell("double"), mark.to_owned()]);
     }
     let more = outcome.bars.len().saturating_sub(LISTED);
-    let more = if more > 0 { format!("and {more} that move it less\n") } else { String::new() };
+    let more = if more > 0 { format!("and {more} with smaller effects\n") } else { String::new() };
     let points = behind("; differences in ", apart(unit).trim());
-    format!("{}, {base} as it is{points}\n{}{more}", outcome.metric.id, aligned(rows))
+    format!("{}, currently {base}{points}\n{}{more}", outcome.metric.id, aligned(rows))
 }
 
 fn shown(unit: Unit, end: &SwingEnd) -> String {

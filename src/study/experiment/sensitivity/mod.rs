@@ -123,8 +123,8 @@ pub fn sensitivity(folder: &Path, metrics: &[String]) -> Result<Sensitivity, Err
         let metric = &tables.metrics[metric];
         if let Some(why) = nothing(points) {
             if metrics.contains(&metric.id) {
-                let hint = "take another metric with `--metric`, or inputs that move this one";
-                return Err(refusal(folder, why, format!("values of `{}` that differ", metric.id), hint));
+                let hint = "choose another metric with `--metric`, or vary inputs that affect this one";
+                return Err(refusal(folder, why, format!("values of `{}` that vary", metric.id), hint));
             }
             left_out.push((metric.id.clone(), why));
             continue;
@@ -132,8 +132,8 @@ pub fn sensitivity(folder: &Path, metrics: &[String]) -> Result<Sensitivity, Err
         findings.extend(made.groups.iter().map(|group| finding(&swept, &made, group, points, metric)));
     }
     if findings.is_empty() {
-        let hint = "`--metric ID` asks for another one; `columns.csv` lists them";
-        return Err(refusal(folder, "none whose values differ", "a reported metric with values that differ", hint));
+        let hint = "`--metric ID` selects another metric; `columns.csv` lists them";
+        return Err(refusal(folder, "only constant metrics", "a reported metric that varies", hint));
     }
     Ok(Sensitivity { way: made.way, inputs, size, findings, left_out, swept })
 }
@@ -142,7 +142,7 @@ pub fn sensitivity(folder: &Path, metrics: &[String]) -> Result<Sensitivity, Err
 fn enough(folder: &Path, made: &Provenance) -> Result<(usize, &'static str), Error> {
     let (rows, k) = (made.groups.first().map_or(0, |group| group.rows.len()), made.inputs.len());
     let (found, what, least, hint) = match made.way {
-        Way::Walks(_) => (rows / (k + 1), "walks", WALKS, "raise `walks`; ten and more are usual"),
+        Way::Walks(_) => (rows / (k + 1), "walks", WALKS, "raise `walks`; ten or more are usual"),
         Way::Blocks => (rows / (k + 2), "samples", BLOCKS, "raise `samples`; hundreds are usual"),
         Way::Given => {
             let hint = "give axes more values, or sample them: `design = { latin_hypercube = { samples = 200 } }`";
@@ -183,7 +183,7 @@ fn nothing(points: &[Cell]) -> Option<String> {
         levels.iter().fold((f64::INFINITY, f64::NEG_INFINITY), |(low, high), level| (level.min(low), level.max(high)));
     match levels.len() {
         0 => Some("no value in any run".to_owned()),
-        n if high <= low => Some(format!("{low} at all of {n} points")),
+        n if high <= low => Some(format!("{low} at all {n} points")),
         _ => None,
     }
 }

@@ -40,22 +40,23 @@ impl SweepTables {
 fn finished(folder: &Path) -> Result<Manifest, Error> {
     let refuse = |found: &str, hint: &str| Err(refusal(folder, found, "a finished sweep", hint));
     let Some(manifest) = Manifest::read(folder)? else {
-        return refuse("no manifest.json of ours", "`folkmoot sweep EXPERIMENT` makes one");
+        return refuse("no manifest.json written by Folkmoot", "`folkmoot sweep EXPERIMENT` makes one");
     };
     let Some(sweep) = &manifest.sweep else {
         return refuse(
             "runs of one scenario",
-            "`folkmoot sweep EXPERIMENT` varies it; `folkmoot sensitivity SCENARIO` varies what it leaves open",
+            "`folkmoot sweep EXPERIMENT` varies a scenario; `folkmoot sensitivity SCENARIO` varies the parameters \
+                 left at their defaults",
         );
     };
     if let Some(shard) = &sweep.shard {
-        return refuse(&format!("part {shard} of a sweep"), "`folkmoot merge` puts the parts together");
+        return refuse(&format!("shard {shard} of a sweep"), "`folkmoot merge` combines the shards");
     }
     if manifest.status != State::Complete && !manifest.is_current_model() {
         return Err(manifest.model_mismatch(folder, "finish this sweep; sensitivity analysis needs all of its runs"));
     }
     if manifest.status != State::Complete {
-        let found = format!("a sweep that is {}, {} of {} runs there", manifest.status.word(), manifest.runs.total(), sweep.runs);
+        let found = format!("a sweep that is {}, with {} of {} runs", manifest.status.word(), manifest.runs.total(), sweep.runs);
         return refuse(&found, &format!("`{} --resume` finishes it", manifest.command));
     }
     Ok(manifest)

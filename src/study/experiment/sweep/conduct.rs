@@ -250,7 +250,7 @@ fn refuse_others(request: &SweepRequest, before: &Manifest, now: &Manifest) -> R
         _ if before.model() == now.model() && (before.is_current_model() || identity(before) == identity(now)) => {}
         None => return Err(before.cannot_resume(place)),
         Some(_) => {
-            let found = format!("other results, of {}", before.describe_model());
+            let found = format!("different results, from {}", before.describe_model());
             return Err(refusal(
                 place,
                 found,
@@ -260,7 +260,7 @@ fn refuse_others(request: &SweepRequest, before: &Manifest, now: &Manifest) -> R
         }
     }
     let shard = |manifest: &Manifest| manifest.sweep.as_ref().and_then(|sweep| sweep.shard.clone());
-    let of = |shard: Option<String>| shard.map_or("the whole of a sweep".to_owned(), |shard| format!("part {shard} of a sweep"));
+    let of = |shard: Option<String>| shard.map_or("a whole sweep".to_owned(), |shard| format!("shard {shard} of a sweep"));
     if before.sweep.is_none() {
         return Err(refusal(place, "runs of one scenario", "results of a sweep", ELSEWHERE));
     }
@@ -270,7 +270,7 @@ fn refuse_others(request: &SweepRequest, before: &Manifest, now: &Manifest) -> R
     if before.replicates > now.replicates {
         let found = format!("{} replicates of each point", before.replicates);
         let hint = format!("`--replicates {}` or more keeps them, {ELSEWHERE}", before.replicates);
-        return Err(refusal(place, found, format!("at most {}, as asked for", now.replicates), hint));
+        return Err(refusal(place, found, format!("at most {}, as requested", now.replicates), hint));
     }
     Ok(())
 }

@@ -26,17 +26,21 @@ pub fn extend(folder: &Folder, plan: &Plan, before: &Manifest) -> Result<(), Err
     let missing = ids.iter().filter(|id| !ours.contains(id.as_str())).count();
     if missing > 0 {
         let found = format!("{missing} of {} points that are not in this experiment", ids.len());
-        return refuse(&found, "only points of this experiment", "a sweep can be given more values and replicates");
+        return refuse(&found, "only points of this experiment", "a sweep can only be extended with more values and replicates");
     }
     if finished {
         folder.refuse_changed(!before.fits(folder.path())?)?;
     } else if !cut_to_whole_rows(folder, before)? {
-        let found = "an unfinished sweep whose own experiment is not there as it was";
-        return refuse(found, "a beginning of this one", "only the line that began it goes on with it");
+        let found = "an unfinished sweep whose stored experiment is missing or changed";
+        return refuse(found, "a partial run of this experiment", "only the command that started the sweep can resume it");
     }
     if let Some(rule) = rule(folder).filter(|rule| !plan.replicates.keeps(rule)) {
         let hint = format!("`--replicates {}` keeps them all, as does a smaller `half_width` alone", rule.most());
-        return refuse("runs under another rule of when to stop", "no run that this one may not ask for", &hint);
+        return refuse(
+            "runs made under a different stopping rule",
+            "only runs that the new stopping rule would also make",
+            &hint,
+        );
     }
     folder.remove_derived(before)?;
     Earlier::keep(folder.path())

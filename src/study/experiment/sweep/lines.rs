@@ -32,7 +32,7 @@ impl Lines {
         let open = |path: &PathBuf| {
             let mut lines = Lines { path: path.clone(), at: 0, piece: Vec::new(), from: 0, room };
             if lines.next().map_err(Error::io("read", path))? != Some(header.as_bytes()) {
-                let hint = "run the part again with `--force`";
+                let hint = "run the shard again with `--force`";
                 return Err(refusal(path, "rows with other columns", "rows of this experiment", hint));
             }
             Ok(lines)

@@ -26,7 +26,7 @@ use std::sync::{Condvar, Mutex, MutexGuard, PoisonError};
 const AHEAD: u64 = 4;
 
 /// What to do with parts that do not fit together.
-const AGAIN: &str = "run the parts again with `--force`: they are not those of one sweep";
+const AGAIN: &str = "run the shards again with `--force`: they do not belong to one sweep";
 
 /// Puts the rows of the parts together; `false` if it was stopped.
 ///
@@ -115,7 +115,7 @@ impl Turns {
         for (number, lines) in rows.iter_mut().enumerate().chain(dated.iter_mut().enumerate()) {
             let folder = parts.folder(number);
             if lines.next().map_err(Error::io("read", folder))?.is_some() {
-                return Err(refusal(folder, "more rows", "the runs of the part and no others", AGAIN));
+                return Err(refusal(folder, "more rows", "only the runs of this shard", AGAIN));
             }
         }
         Ok(())
@@ -183,5 +183,5 @@ struct Chunk {
 /// The problem of a run that is not where it should be.
 fn gap(layout: &Layout, folder: &Path, job: Job) -> Error {
     let found = format!("no replicate {} of point {}", job.replicate, layout.stems[job.point as usize].point);
-    refusal(folder, found, "every run in its part", AGAIN)
+    refusal(folder, found, "every run in its shard", AGAIN)
 }

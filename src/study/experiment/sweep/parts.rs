@@ -31,7 +31,7 @@ impl Parts {
                 }
             } else {
                 let hint = "`folkmoot sweep EXPERIMENT --shard I/N` makes one";
-                let none = || refusal(folder, "no part of a sweep", "a part, or a folder with parts", hint);
+                let none = || refusal(folder, "no shard of a sweep", "a shard, or a folder with shards", hint);
                 found.push(part(folder)?.ok_or_else(none)?);
             }
         }
@@ -44,21 +44,22 @@ impl Parts {
     fn check(&self, folders: &[PathBuf]) -> Result<(), Error> {
         let Some((_, first, shard)) = self.found.first() else {
             let hint = "`folkmoot sweep EXPERIMENT --shard I/N` makes them";
-            return Err(refusal(&folders[0], "no part", "the parts of a sweep", hint));
+            return Err(refusal(&folders[0], "no shard", "the shards of a sweep", hint));
         };
         for (folder, manifest, other) in &self.found {
             if manifest.model() != first.model() {
                 let expected = format!("a shard of {}, like {}", first.describe_model(), self.folder(0).display());
-                let hint = "one table never mixes two models: run all shards with one build, into a new folder with `--out DIR`";
+                let hint = "one table cannot mix two model versions: run all shards with one build, into a new folder with \
+                     `--out DIR`";
                 return Err(refusal(folder, format!("a shard of {}", manifest.describe_model()), expected, hint));
             }
             if manifest.scenario_hash != first.scenario_hash || manifest.replicates != first.replicates || other.of != shard.of {
                 let hint = match first.is_current_model() {
-                    true => "take it out, or run it again with the same experiment and `--force`",
-                    false => "take it out",
+                    true => "remove it, or run it again with the same experiment and `--force`",
+                    false => "remove it",
                 };
-                let expected = format!("a part of the same sweep as {}", self.found[0].0.display());
-                return Err(refusal(folder, "a part of another", expected, hint));
+                let expected = format!("a shard of the same sweep as {}", self.found[0].0.display());
+                return Err(refusal(folder, "a shard of another sweep", expected, hint));
             }
         }
         self.refuse_missing(&folders[0], shard.of)?;
@@ -69,12 +70,12 @@ impl Parts {
             let (what, folder) = match again {
                 Some((again, ..)) => (" twice".to_owned(), again),
                 None if manifest.status != State::Complete => (format!(", which is {}", manifest.status.word()), folder),
-                None if !fit[at] => (", which was changed since".to_owned(), folder),
+                None if !fit[at] => (", which was changed since it was written".to_owned(), folder),
                 None => continue,
             };
             let part = part.word();
             let hint = format!("`{} --shard {part}` runs it", self.line());
-            return Err(refusal(folder, format!("part {part}{what}"), "each part once and finished", self.with_build(hint)));
+            return Err(refusal(folder, format!("shard {part}{what}"), "each shard once and finished", self.with_build(hint)));
         }
         Ok(())
     }
@@ -85,14 +86,15 @@ impl Parts {
         let missing: Vec<String> = (0..of).filter(|number| !there.contains(number)).map(|number| number.to_string()).collect();
         let (found, hint) = match missing.as_slice() {
             [] => return Ok(()),
-            [only] => (format!("no part {only}/{of}"), format!("`{} --shard {only}/{of}` runs it", self.line())),
+            [only] => (format!("no shard {only}/{of}"), format!("`{} --shard {only}/{of}` runs it", self.line())),
             [before @ .., last] => {
                 let (line, array) = (self.line(), missing.join(","));
-                let hint = format!("`{line} --shard I/{of}` runs each; on Slurm `sbatch --array={array}` and the script");
-                (format!("no parts {} and {last} of {of}", before.join(", ")), hint)
+                let hint =
+                    format!("`{line} --shard I/{of}` runs each; on Slurm, submit the script with `sbatch --array={array}`");
+                (format!("no shards {} and {last} of {of}", before.join(", ")), hint)
             }
         };
-        Err(refusal(place, found, "each part once and finished", self.with_build(hint)))
+        Err(refusal(place, found, "each shard once and finished", self.with_build(hint)))
     }
 
     /// Adds to a hint about running shards which build it takes, if this one simulates another model.
@@ -124,7 +126,7 @@ impl Parts {
         if !self.found.iter().any(|(folder, ..)| same(folder)) {
             return Ok(());
         }
-        Err(refusal(out, "one of the parts", "a folder beside the parts", "`--out DIR` names a folder for the whole"))
+        Err(refusal(out, "one of the shards", "a folder outside the shards", "`--out DIR` names a folder for the merged results"))
     }
 
     /// The experiment that all parts keep a copy of.
@@ -187,9 +189,9 @@ pub fn refuse_other_numbers(whole: &Path, shard: Shard) -> Result<(), Error> {
         let name = entry.map_err(Error::io("read the folder", &inside))?.file_name();
         let other = name.to_str().and_then(|name| Shard::parse(&name.replacen("-of-", "/", 1)).ok());
         if let Some(other) = other.filter(|other| other.of != shard.of) {
-            let hint = "`--out DIR` writes elsewhere; parts of one sweep are all of the same number";
-            let found = format!("part {} of another number of parts", other.word());
-            return Err(refusal(&inside, found, format!("parts of {}, as asked for", shard.of), hint));
+            let hint = "`--out DIR` writes elsewhere; all shards of a sweep must use the same N";
+            let found = format!("shard {}, from a different number of shards", other.word());
+            return Err(refusal(&inside, found, format!("shards I/{}, as requested", shard.of), hint));
         }
     }
     Ok(())

@@ -39,21 +39,22 @@ const fn note(name: &'static str, definition: &'static str) -> Definition {
 }
 
 /// Which method an interval has.
-const METHODS: &str = "How the interval was made: `wilson` for a proportion of runs, `t` for a mean (Student; within 0 and 1 for a \
-    share), `exact_bound` (one-sided) where every run had 0, or every run 1, `jackknife` (Tukey; leaving out one run at a time) for a \
-    value of all runs together.";
+const METHODS: &str = "Method of the interval: `wilson` for a proportion of runs, `t` for a mean (Student; \
+    limited to 0 to 1 for a share), `exact_bound` (one-sided) if every run had 0 or every run had 1, \
+    `jackknife` (Tukey; leaving out one run at a time) for a value pooled over all runs.";
 
 /// What a run leaves.
 pub const OF_RUNS: &[Definition] = &[
     key("run_id", TEXT, "Hash of point, replicate and model version: the same run has the same id everywhere."),
     key("point", TEXT, "First digits of the hash of the resolved scenario with its seed."),
-    key("replicate", COUNT, "Number of the run, from 0. The same number meets the same luck under other rules."),
+    key("replicate", COUNT, "Replicate index, from 0. The same index uses the same random numbers under other rules."),
     Definition {
         range: "ok, panicked, non_finite, timed_out, too_large",
         ..note(
             "status",
-            "`ok`, `panicked` (an invariant broke), `non_finite` (a value was not a number), `timed_out` (longer than `--time-limit`) or \
-             `too_large` (more memory or ticks than a run may take, see `folkmoot check --help`); only `ok` has values.",
+            "`ok`, `panicked` (an invariant was violated), `non_finite` (a value was not a finite number), \
+                 `timed_out` (longer than `--time-limit`) or `too_large` (over the memory or tick limit of a run, see \
+                 `folkmoot check --help`); only `ok` rows have values.",
         )
     },
 ];
@@ -61,172 +62,185 @@ pub const OF_RUNS: &[Definition] = &[
 /// What many runs of one scenario leave at reporting dates.
 pub const OF_SERIES: &[Definition] = &[
     key("day", ["days", "0 and up"], "Reporting date, days since the start."),
-    key("metric", TEXT, "Id of the metric, of all that happened up to the date."),
-    number("n", COUNT, "Runs that have a value at the date."),
-    number("mean", METRIC, "Mean over these runs."),
-    number("q05", METRIC, "5 % of these runs are below (quantiles of type 7 of Hyndman and Fan)."),
-    number("q25", METRIC, "25 % of these runs are below."),
-    number("q50", METRIC, "Median over these runs."),
-    number("q75", METRIC, "75 % of these runs are below."),
-    number("q95", METRIC, "95 % of these runs are below."),
+    key("metric", TEXT, "Id of the metric, computed from the start of the run to the date."),
+    number("n", COUNT, "Number of runs with a value at the date."),
+    number("mean", METRIC, "Mean over the runs with a value."),
+    number("q05", METRIC, "5th percentile of the runs with a value (quantile type 7 of Hyndman and Fan)."),
+    number("q25", METRIC, "25th percentile of the runs with a value."),
+    number("q50", METRIC, "Median of the runs with a value."),
+    number("q75", METRIC, "75th percentile of the runs with a value."),
+    number("q95", METRIC, "95th percentile of the runs with a value."),
 ];
 
 /// What each of them leaves, if that is kept, before its metrics.
 pub const OF_RAW: &[Definition] = &[
-    key("run_id", TEXT, "The run, as in `runs.csv`."),
-    key("point", TEXT, "Its point."),
-    key("replicate", COUNT, "Its number."),
+    key("run_id", TEXT, "Id of the run, as in `runs.csv`."),
+    key("point", TEXT, "Id of the run's design point."),
+    key("replicate", COUNT, "Replicate index of the run."),
     key("day", ["days", "0 and up"], "Reporting date, days since the start."),
 ];
 
 /// What many runs say together, or the worlds that a setting of levers meets, which count alike.
 pub const OF_SUMMARY: &[Definition] = &[
     key("metric", TEXT, "Id of the metric."),
-    note("unit", "Its unit."),
-    number("n", COUNT, "Runs that have a value; of a setting in several worlds, worlds."),
-    number("mean", METRIC, "Mean over these; where `method` is `jackknife`, the value of all runs together."),
-    number("sd", [ANY, "0 and up"], "Standard deviation between these."),
+    note("unit", "Unit of the metric."),
+    number("n", COUNT, "Number of runs with a value; for a setting in several worlds, the number of worlds."),
+    number("mean", METRIC, "Mean of the `n` values; if `method` is `jackknife`, the value pooled over all runs."),
+    number("sd", [ANY, "0 and up"], "Standard deviation of the `n` values."),
     number("low", METRIC, "Lower end of the 95 % interval of the mean."),
     number("high", METRIC, "Upper end of the 95 % interval of the mean."),
     note("method", METHODS),
-    number("q05", METRIC, "5 % of these are below."),
-    number("q25", METRIC, "25 % of these are below."),
-    number("q50", METRIC, "Median over these."),
-    number("q50_low", METRIC, "Lower end of the 95 % interval of the median, between order statistics."),
-    number("q50_high", METRIC, "Upper end of the 95 % interval of the median, between order statistics."),
-    number("q75", METRIC, "75 % of these are below."),
-    number("q95", METRIC, "95 % of these are below."),
+    number("q05", METRIC, "5th percentile of the `n` values."),
+    number("q25", METRIC, "25th percentile of the `n` values."),
+    number("q50", METRIC, "Median of the `n` values."),
+    number("q50_low", METRIC, "Lower end of the 95 % interval of the median, from order statistics."),
+    number("q50_high", METRIC, "Upper end of the 95 % interval of the median, from order statistics."),
+    number("q75", METRIC, "75th percentile of the `n` values."),
+    number("q95", METRIC, "95th percentile of the `n` values."),
 ];
 
 /// What a stage did, before its counts.
 pub const OF_STAGES: &[Definition] = &[
     key("kind", TEXT, "Kind of decision."),
-    key("stage", TEXT, "Stage of its route."),
-    number("runs", COUNT, "Runs that reached their end; every count of the row is a sum over them."),
-    number("days_mean", ["days", "0 and up"], "Mean time from the day on which the stage opened to that on which it ended."),
+    key("stage", TEXT, "Stage of the decision's route."),
+    number("runs", COUNT, "Number of completed runs; every count in the row is a sum over these runs."),
+    number("days_mean", ["days", "0 and up"], "Mean time from the day the stage opened to the day it ended."),
     number(
         "turned_by_one",
         COUNT,
-        "Endings that would have led elsewhere had one member other than the proposer stayed away. Empty where nobody is asked, \
-         proposals are decided together, or the stage may end before all have spoken.",
+        "Number of stage outcomes that would have differed if one member other than the proposer had not taken part. \
+             Empty if nobody is asked, proposals are decided together, or the stage can end before everyone has responded.",
     ),
-    note("top_group", "The group without which most endings would have led elsewhere; the first of equals."),
-    number("turned_by_top_group", COUNT, "Those endings."),
+    note(
+        "top_group",
+        "The group that was most often decisive: without it, the stage outcome would have differed. Ties go to the first \
+         group.",
+    ),
+    number("turned_by_top_group", COUNT, "Number of stage outcomes in which that group was decisive."),
 ];
 
 /// What a setting may come to, whatever the world.
 pub const OF_WORST: &[Definition] = &[
-    number("worst", METRIC, "Mean in the world in which the setting does worst."),
-    number("regret", METRIC, "Most that it falls behind the best setting of the same world (Savage)."),
+    number("worst", METRIC, "Mean in the setting's worst world."),
+    number("regret", METRIC, "Maximum regret (Savage): the largest shortfall from the best setting in the same world."),
 ];
 
 /// Settings of levers against the baseline, run by run.
 pub const OF_CONTRASTS: &[Definition] = &[
-    note("baseline", "The setting that is compared with."),
+    note("baseline", "The baseline setting of the comparison."),
     key("metric", TEXT, "Id of the metric."),
-    note("unit", "Its unit."),
+    note("unit", "Unit of the metric."),
     number(
         "n",
         COUNT,
-        "Pairs: replicates that both have, or worlds; of settings that met other worlds, values of the smaller group.",
+        "Number of pairs: replicates or worlds that both settings have. For settings run in different worlds, the \
+             size of the smaller sample.",
     ),
-    number("mean_baseline", METRIC, "Mean of the baseline over these pairs."),
-    number("mean", METRIC, "Mean of the setting over these pairs."),
-    number("difference", [ANY, "any"], "The second less the first."),
+    number("mean_baseline", METRIC, "Mean of the baseline over the pairs."),
+    number("mean", METRIC, "Mean of the setting over the pairs."),
+    number("difference", [ANY, "any"], "Mean of the setting minus mean of the baseline."),
     number(
         "low",
         [ANY, "any"],
-        "Lower end of the 95 % interval of the difference: Student's of pairs, Welch's of groups; Newcombe's of yes or no.",
+        "Lower end of the 95 % interval of the difference: Student's for pairs, Welch's for unpaired samples, \
+             Newcombe's for yes/no metrics.",
     ),
-    number("high", [ANY, "any"], "Upper end of that interval."),
+    number("high", [ANY, "any"], "Upper end of the 95 % interval of the difference."),
     number(
         "variance_ratio",
         ["", "0 and up"],
-        "Variance of the difference of independent runs over that of the pairs: how many times fewer runs the common dice take.",
+        "Variance of the difference between independent runs divided by that between paired runs: the factor by \
+             which common random numbers reduce the runs needed.",
     ),
-    number("p", SHARE, "Two-sided p value of no difference."),
-    number("p_holm", SHARE, "The same, adjusted by Holm over all settings of the metric."),
+    number("p", SHARE, "Two-sided p value for the hypothesis of no difference."),
+    number("p_holm", SHARE, "The p value with Holm's adjustment over all settings of the metric."),
     note(
         "standing",
-        "`best` for the best mean of all settings, `may_be` where it may be as good, else `behind`: in 95 of 100 tables none is \
-         behind that equals the best.",
+        "`best` for the best mean of all settings, `may_be` if not significantly worse, otherwise `behind` (95 % \
+             simultaneous confidence).",
     ),
-    note("near", "Whether it is surely no further behind the best than the zone of indifference: `yes` or `no`."),
+    note("near", "Whether the setting is within the indifference zone of the best, at 95 % confidence: `yes` or `no`."),
 ];
 
 /// Runs without the rule that the question is about, against those with it.
 pub const OF_WITHOUT: &[Definition] = &[
-    note("a", "`without`: the runs without the rule that the question is about."),
-    note("b", "`with`: the same replicates with it."),
+    note("a", "`without`: the runs without the rule under study."),
+    note("b", "`with`: the same replicates with the rule."),
     key("metric", TEXT, "Id of the metric."),
-    note("unit", "Its unit."),
-    number("n", COUNT, "Replicates that have a value with and without the rule."),
-    number("mean_a", METRIC, "Mean without the rule over these."),
-    number("mean_b", METRIC, "Mean with it over these."),
-    number("difference", [ANY, "any"], "The second less the first."),
-    number("low", [ANY, "any"], "Lower end of the 95 % interval of the difference: Student's of pairs, Newcombe's of yes or no."),
-    number("high", [ANY, "any"], "Upper end of that interval."),
-    note("method", "How the interval was made: `t` (Student) or `newcombe`."),
+    note("unit", "Unit of the metric."),
+    number("n", COUNT, "Number of replicates that have a value both with and without the rule."),
+    number("mean_a", METRIC, "Mean of these replicates without the rule."),
+    number("mean_b", METRIC, "Mean of these replicates with the rule."),
+    number("difference", [ANY, "any"], "Mean with the rule minus mean without it."),
+    number(
+        "low",
+        [ANY, "any"],
+        "Lower end of the 95 % interval of the difference: Student's for pairs, Newcombe's for yes/no metrics.",
+    ),
+    number("high", [ANY, "any"], "Upper end of the 95 % interval of the difference."),
+    note("method", "Method of the interval: `t` (Student) or `newcombe`."),
     number(
         "variance_ratio",
         ["", "0 and up"],
-        "Variance of the difference of independent runs over that of the pairs: how many times fewer runs the common dice take.",
+        "Variance of the difference between independent runs divided by that between paired runs: the factor by \
+             which common random numbers reduce the runs needed.",
     ),
-    number("p", SHARE, "Two-sided p value of no difference."),
-    number("p_holm", SHARE, "The same, adjusted by Holm over all metrics."),
-    number("best_b", SHARE, "Share of these replicates in which the rule does better than its absence; ties are shared."),
+    number("p", SHARE, "Two-sided p value for the hypothesis of no difference."),
+    number("p_holm", SHARE, "The p value with Holm's adjustment over all metrics."),
+    number("best_b", SHARE, "Share of the paired replicates that do better with the rule than without it; a tie counts half."),
 ];
 
 /// Boxes that were discovered, a row per limit.
 pub const OF_BOXES: &[Definition] = &[
     key("box", COUNT, "Number of the box, from 1."),
-    note("where", "What counts as a case."),
-    key("path", TEXT, "Axis that has the limit."),
-    note("unit", "Its unit."),
-    number("low", ["of the axis", "any"], "Lower end, which belongs to the box; empty for none."),
-    number("high", ["of the axis", "any"], "Upper end, which belongs to the box; empty for none."),
-    note("values", "For words and rules: those in the box, with ` | ` between two."),
+    note("where", "The condition that defines a case."),
+    key("path", TEXT, "Axis that the limit restricts."),
+    note("unit", "Unit of the axis."),
+    number("low", ["of the axis", "any"], "Lower bound, inclusive; empty if there is none."),
+    number("high", ["of the axis", "any"], "Upper bound, inclusive; empty if there is none."),
+    note("values", "For a categorical axis: the values in the box, separated by ` | `."),
     number(
         "p",
         SHARE,
-        "How probable it is that a limit which means nothing makes the box as dense: quasi-p value, or by shuffling points.",
+        "Probability that an irrelevant limit would make the box as dense: a quasi-p value, or from permuting the \
+             points.",
     ),
     number("density_without", SHARE, "Density of the box without this limit."),
-    number("coverage", SHARE, "Share of the cases inside, of those that no box before holds."),
-    number("density", SHARE, "Share of the runs inside that are cases, of the points that were searched."),
-    number("mass", SHARE, "Share of all runs inside."),
-    number("runs", COUNT, "Runs inside, of the points that were searched."),
-    number("cases", COUNT, "How many of them are cases."),
-    number("p_search", SHARE, "How probable a box is that stands out as much where nothing depends on the axes."),
-    number("held_runs", COUNT, "Runs inside, of the points that were held back."),
-    number("held_density", SHARE, "Share of them that are cases."),
-    number("held_low", SHARE, "Lower end of the 95 % interval of that share."),
-    number("held_high", SHARE, "Upper end of that interval."),
-    number("held_coverage", SHARE, "Coverage among the points that were held back."),
+    number("coverage", SHARE, "Share of cases that are inside the box, not counting cases in earlier boxes."),
+    number("density", SHARE, "Share of the runs inside the box that are cases, among the searched points."),
+    number("mass", SHARE, "Share of all runs that are inside the box."),
+    number("runs", COUNT, "Number of runs inside the box, among the searched points."),
+    number("cases", COUNT, "Number of cases inside the box, among the searched points."),
+    number("p_search", SHARE, "Probability of finding a box this distinct if the outcome depended on no axis."),
+    number("held_runs", COUNT, "Number of runs inside the box, among the held-out points."),
+    number("held_density", SHARE, "Share of the held-out runs inside the box that are cases."),
+    number("held_low", SHARE, "Lower end of the 95 % interval of the held-out density."),
+    number("held_high", SHARE, "Upper end of the 95 % interval of the held-out density."),
+    number("held_coverage", SHARE, "Coverage among the held-out points."),
 ];
 
 /// The ways to boxes, a row per step.
 pub const OF_PEELING: &[Definition] = &[
-    key("box", COUNT, "Number of the box, from 1; a way that led to none comes last."),
-    key("step", COUNT, "Number of the step, from 0, where everything is inside."),
-    number("coverage", SHARE, "Share of the cases inside, of those that no box before holds."),
-    number("density", SHARE, "Share of the runs inside that are cases."),
-    number("mass", SHARE, "Share of all runs inside."),
-    number("runs", COUNT, "Runs inside."),
-    number("cases", COUNT, "How many of them are cases."),
-    number("limits", COUNT, "Axes that have a limit."),
-    number("taken", ["0 or 1", "0 or 1"], "Whether the box was taken from here."),
-    number("held_coverage", SHARE, "Coverage among the points that were held back."),
-    number("held_density", SHARE, "Density among the points that were held back."),
+    key("box", COUNT, "Number of the box, from 1; a peeling trajectory that gave no box comes last."),
+    key("step", COUNT, "Number of the peeling step, from 0; at step 0 the box contains everything."),
+    number("coverage", SHARE, "Share of cases that are inside the box, not counting cases in earlier boxes."),
+    number("density", SHARE, "Share of the runs inside the box that are cases."),
+    number("mass", SHARE, "Share of all runs that are inside the box."),
+    number("runs", COUNT, "Number of runs inside the box."),
+    number("cases", COUNT, "Number of cases inside the box."),
+    number("limits", COUNT, "Number of restricted axes."),
+    number("taken", ["0 or 1", "0 or 1"], "Whether this step was chosen as the box."),
+    number("held_coverage", SHARE, "Coverage among the held-out points."),
+    number("held_density", SHARE, "Density among the held-out points."),
 ];
 
 /// How long it took.
 pub const OF_TIMING: &[Definition] = &[
-    key("part", COUNT, "Start or resumption, from 0."),
-    note("started", "When it began, UTC."),
-    note("status", "How it ended."),
-    number("wall_seconds", ["seconds", "0 and up"], "How long it took."),
+    key("part", COUNT, "Index of the invocation (the first start or a resumption), from 0."),
+    note("started", "Start time, UTC."),
+    note("status", "How the invocation ended."),
+    number("wall_seconds", ["seconds", "0 and up"], "Duration of the invocation."),
     number("threads", COUNT, "Threads used."),
-    number("from", COUNT, "Runs that were there before."),
-    number("runs", COUNT, "Runs that it added."),
+    number("from", COUNT, "Number of runs already stored at the start."),
+    number("runs", COUNT, "Number of runs that the invocation added."),
 ];

@@ -105,7 +105,7 @@ pub(crate) fn columns_of_runs(scenario: &Scenario, columns: &[Column], raw: bool
 fn courses<'c>(dated: impl Iterator<Item = &'c Column>) -> impl Iterator<Item = Row> {
     let at_date = |column: &Column| {
         let [_, id, unit, direction, definition, range, role] = metric(column);
-        [RAW.to_owned(), id, unit, direction, definition + " Its value at the date.", range, role]
+        [RAW.to_owned(), id, unit, direction, definition + " Value at the reporting date.", range, role]
     };
     fixed(RAW, OF_RAW).chain(dated.map(at_date).collect::<Vec<Row>>())
 }
@@ -127,7 +127,8 @@ pub fn columns_of_sweep(plan: &Plan, raw: bool) -> Vec<u8> {
     rows.push(point(POINTS));
     rows.extend(axes(plan, POINTS, |_| true));
     if plan.has_seeds() {
-        const OF_WORLD: &str = "Seed of the world: points with the same one share their dice. `run --seed` gives its rows again.";
+        const OF_WORLD: &str =
+            "Seed of the world: points with the same seed use common random numbers. `run --seed` reproduces its rows.";
         rows.push([POINTS, SEED, "", "", OF_WORLD, "whole, 0 and up", "dice"].map(str::to_owned));
     }
     rows.extend(fixed(RUNS, OF_RUNS));
@@ -140,7 +141,7 @@ pub fn columns_of_sweep(plan: &Plan, raw: bool) -> Vec<u8> {
     }
     if !plan.rows_are_points() {
         rows.push(["design.csv", "row", "count", "", "Row of the design, from 0.", "whole, 0 and up", "key"].map(str::to_owned));
-        let of_row = "Its point; rows with the same values share one.";
+        let of_row = "Design point of the row; rows with the same values share a point.";
         rows.push(["design.csv", "point", "", "", of_row, "text", "key"].map(str::to_owned));
     }
     for (file, part, more) in [(SETTINGS, OF_SUMMARY, OF_WORST), (CONTRASTS, OF_CONTRASTS, &[])] {
@@ -176,14 +177,15 @@ fn axes(plan: &Plan, file: &str, wanted: impl Fn(&AxisHead) -> bool) -> Vec<Row>
         let numbers: Option<Vec<(Scale, f64)>> = plan.points.iter().map(|point| quantity(&point.values[place])).collect();
         let (unit, range) = span(&values, numbers.as_deref());
         let guard = if values.iter().any(|value| guarded(value) != *value) { GUARD } else { "" };
-        let definition = format!("{}: what the scenario says at this path.{guard}", axis.role.word());
+        let definition = format!("{}: the value at this path of the scenario.{guard}", axis.role.word());
         [file, &axis.path, unit, "", &definition, &range, axis.role.word()].map(str::to_owned)
     };
     plan.axes.iter().enumerate().filter(|(_, axis)| wanted(axis)).map(row).collect()
 }
 
 /// What is said where a text is not as it was.
-const GUARD: &str = " An apostrophe before `=`, `+`, `-` or `@` is no part of the text: it keeps spreadsheets from running it.";
+const GUARD: &str = " An apostrophe before `=`, `+`, `-` or `@` is not part of the value: it stops spreadsheets from \
+     treating it as a formula.";
 
 /// Values of an axis that are listed one by one.
 const LISTED: usize = 12;
