@@ -7,28 +7,33 @@ use crate::story::words::joined;
 
 /// What was done with the proposals that matter most, of which the first that has a value is told with and without the rule.
 const HARM: [(&str, &str); 2] = [
-    ("harm_passed_share_adversary", "dishonest requests are paid"),
-    ("harm_passed_share_honest", "honest proposals that do harm are carried out"),
+    ("harm_passed_share_adversary", "dishonest proposals are paid"),
+    ("harm_passed_share_honest", "harmful honest proposals are carried out"),
 ];
 
 /// What the rule gives and costs besides: metric, what it is called where no difference can be told, factor, and the sentence
 /// where the metric is less and more with the rule.
 const BESIDES: [(&str, &str, f64, [&str; 2]); 4] = [
-    ("drained_share", "the money taken", 100.0, ["It saves # % of all money.", "With it, # % more of all money is taken."]),
+    (
+        "drained_share",
+        "the money stolen",
+        100.0,
+        ["It saves # % of all money.", "With it, a further # % of all money is stolen."],
+    ),
     ("delay_median_days", "the time to a decision", 1.0, ["A decision takes # days less.", "A decision takes # days longer."]),
     (
         "good_blocked_share",
         "the good proposals stopped",
         100.0,
-        ["Of 100 good proposals # fewer are stopped.", "Of 100 good proposals # more are stopped."],
+        ["Per 100 good proposals, # fewer are stopped.", "Per 100 good proposals, # more are stopped."],
     ),
     (
         "harm_passed_share_honest",
-        "the honest harm carried out",
+        "the harmful honest proposals carried out",
         100.0,
         [
-            "Of 100 honest proposals that do harm # fewer are carried out.",
-            "Of 100 honest proposals that do harm # more are carried out.",
+            "Per 100 harmful honest proposals, # fewer are carried out.",
+            "Per 100 harmful honest proposals, # more are carried out.",
         ],
     ),
 ];
@@ -63,14 +68,14 @@ pub fn answer(rules: &[String], differences: &[(String, Paired)]) -> String {
     let others = BESIDES.iter().filter(|besides| harm.is_none_or(|(id, ..)| id != besides.0));
     let besides: Vec<_> = others.flat_map(|besides| effects(besides, differences)).collect();
     let mut all = besides.iter().map(|(_, paired)| paired).chain(harm.iter().map(|(.., paired)| paired)).peekable();
-    let Some(runs) = all.peek().map(|paired| paired.n) else { return format!("No run says what {rule} does.") };
+    let Some(runs) = all.peek().map(|paired| paired.n) else { return format!("No run measures the effect of {rule}.") };
     if all.all(|paired| sure(paired) == Sure::Same) {
         let runs = if runs == 1 { "in this one run".to_owned() } else { format!("in any of {runs} runs") };
-        return format!("Without {rule} neither what is stopped nor how long it takes differs {runs}.");
+        return format!("Removing {rule} changes neither the outcomes nor the time to a decision {runs}.");
     }
     let mut said = Vec::new();
     if runs == 1 {
-        said.push("This is one run, which proves nothing.".to_owned());
+        said.push("One run is too few for a conclusion.".to_owned());
     }
     said.extend(harm.map(|(_, what, paired)| with_and_without(&rule, what, &paired)));
     let mut untold = Vec::new();
@@ -88,7 +93,7 @@ pub fn answer(rules: &[String], differences: &[(String, Paired)]) -> String {
         }
     }
     if !untold.is_empty() {
-        said.push(format!("No difference can be told in {}.", joined(&untold, "or")));
+        said.push(format!("There is no significant difference in {}.", joined(&untold, "or")));
     }
     said.join(" ")
 }
@@ -123,8 +128,8 @@ fn with_and_without(rule: &str, what: &str, paired: &Paired) -> String {
         zero if zero == "0" && number > 0.0 => "less than 1".to_owned(),
         shown => shown,
     };
-    let end = if real { "" } else { ": no difference can be told" };
-    format!("Without {rule} {} of 100 {what}, with it {}{end}.", shown(without), shown(with))
+    let end = if real { "" } else { " (no significant difference)" };
+    format!("Without {rule}, {} of 100 {what}; with it, {}{end}.", shown(without), shown(with))
 }
 
 /// A size in as many digits as a sentence bears.
@@ -162,8 +167,8 @@ mod tests {
                     (days, &[3.0, 3.1, 3.2], &[3.4, 3.5, 3.61]),
                     (good, &[0.01, 0.02, 0.03], &[0.04, 0.051, 0.06]),
                 ],
-                "Without `review` 21 of 100 dishonest requests are paid, with it 1. It saves 6.8 % of all money. A decision takes 0.4 \
-                 days longer. Of 100 good proposals 3 more are stopped.",
+                "Without `review`, 21 of 100 dishonest proposals are paid; with it, 1. It saves 6.8 % of all money. A decision \
+                 takes 0.4 days longer. Per 100 good proposals, 3 more are stopped.",
             ),
             (
                 &[
@@ -171,8 +176,8 @@ mod tests {
                     (money, &[0.1, 0.2, 0.1], &[0.2, 0.1, 0.1]),
                     (days, &[3.0; 3], &[3.0; 3]),
                 ],
-                "Without `review` 50 of 100 dishonest requests are paid, with it 50: no difference can be told. No difference can be \
-                 told in the money taken or the time to a decision.",
+                "Without `review`, 50 of 100 dishonest proposals are paid; with it, 50 (no significant difference). There is no \
+                 significant difference in the money stolen or the time to a decision.",
             ),
             // What is less with the rule, and more.
             (
@@ -182,40 +187,40 @@ mod tests {
                     (days, &[5.0, 6.0, 7.0], &[3.0, 4.1, 5.0]),
                     (good, &[0.2, 0.21, 0.22], &[0.1, 0.12, 0.11]),
                 ],
-                "Without `review` 11 of 100 dishonest requests are paid, with it 22. With it, 11 % more of all money is taken. A \
-                 decision takes 2 days less. Of 100 good proposals 10 fewer are stopped.",
+                "Without `review`, 11 of 100 dishonest proposals are paid; with it, 22. With it, a further 11 % of all money \
+                 is stolen. A decision takes 2 days less. Per 100 good proposals, 10 fewer are stopped.",
             ),
             // A difference that whole numbers hide.
             (
                 &[(theft, &[0.541, 0.542, 0.543], &[0.537, 0.538, 0.538])],
-                "Without `review` 54.2 of 100 dishonest requests are paid, with it 53.8.",
+                "Without `review`, 54.2 of 100 dishonest proposals are paid; with it, 53.8.",
             ),
             // Now and then is not never.
             (
                 &[(theft, &[0.9, 0.91, 0.92], &[0.0, 0.0, 0.01])],
-                "Without `review` 91 of 100 dishonest requests are paid, with it less than 1.",
+                "Without `review`, 91 of 100 dishonest proposals are paid; with it, less than 1.",
             ),
             // The same difference in every run has no interval: of six runs it is one, of two it may be chance.
-            (&[(theft, &[0.5; 6], &[0.25; 6])], "Without `review` 50 of 100 dishonest requests are paid, with it 25."),
+            (&[(theft, &[0.5; 6], &[0.25; 6])], "Without `review`, 50 of 100 dishonest proposals are paid; with it, 25."),
             (
                 &[(theft, &[0.5; 2], &[0.25; 2])],
-                "Without `review` 50 of 100 dishonest requests are paid, with it 25: no difference can be told.",
+                "Without `review`, 50 of 100 dishonest proposals are paid; with it, 25 (no significant difference).",
             ),
             // Nobody attacks: the harm is honest, and there is no word of money that nobody takes.
             (
                 &[(honest, &[0.5, 0.51, 0.52], &[0.3, 0.31, 0.33]), (money, &[0.0; 3], &[0.0; 3])],
-                "Without `review` 51 of 100 honest proposals that do harm are carried out, with it 31.",
+                "Without `review`, 51 of 100 harmful honest proposals are carried out; with it, 31.",
             ),
             (
                 &[(theft, &[0.5, 0.6], &[0.5, 0.6]), (days, &[3.0, 4.0], &[3.0, 4.0])],
-                "Without `review` neither what is stopped nor how long it takes differs in any of 2 runs.",
+                "Removing `review` changes neither the outcomes nor the time to a decision in any of 2 runs.",
             ),
             (
                 &[(theft, &[0.5], &[0.25]), (days, &[3.0], &[4.0])],
-                "This is one run, which proves nothing. Without `review` 50 of 100 dishonest requests are paid, with it 25. A decision \
-                 takes 1 day longer.",
+                "One run is too few for a conclusion. Without `review`, 50 of 100 dishonest proposals are paid; with it, 25. \
+                 A decision takes 1 day longer.",
             ),
-            (&[], "No run says what `review` does."),
+            (&[], "No run measures the effect of `review`."),
         ];
         for (runs, words) in cases {
             assert_eq!(told(runs), words);

@@ -39,25 +39,25 @@ pub enum FormatArg {
 /// How the values at reporting dates are kept.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, clap::ValueEnum)]
 enum SeriesArg {
-    /// How they spread over runs, in series.csv
+    /// Their distribution over runs, in series.csv
     #[default]
     Spread,
-    /// Those of every run too, in series_raw.csv; it may take longer than the runs
+    /// Also the values of every run, in series_raw.csv; writing it may take longer than the runs
     Raw,
 }
 
 /// How a result folder is filled; the same for every verb that fills one.
 #[derive(clap::Args)]
 pub struct FolderArgs {
-    /// How tables are written: as CSV, or as Parquet too
+    /// Table format: CSV only, or CSV and Parquet
     #[arg(long, value_enum, default_value_t)]
     pub format: FormatArg,
-    /// How values at reporting dates are kept
+    /// Which time series to write
     #[arg(long, value_enum, default_value_t)]
     series: SeriesArg,
     #[command(flatten)]
     pub plots: PlotsArgs,
-    /// Go on with the results in the folder
+    /// Continue from the results already in the folder
     #[arg(long, conflicts_with = "force")]
     pub resume: bool,
     /// Replace the results in the folder
@@ -91,10 +91,10 @@ impl FolderArgs {
 /// Who runs, and for how long.
 #[derive(clap::Args)]
 pub struct WorkArgs {
-    /// Threads; they change no result [default: one per core]
+    /// Number of threads; results do not depend on it [default: one per core]
     #[arg(long, value_name = "T")]
     pub threads: Option<NonZeroUsize>,
-    /// Time for each run; one that takes longer is a row without values [default: as long as it takes]
+    /// Time limit per run; a run that exceeds it gets a row without values [default: no limit]
     #[arg(long, value_name = "SECONDS", value_parser = seconds)]
     pub time_limit: Option<Duration>,
     #[command(flatten)]
@@ -146,7 +146,7 @@ pub fn quietly<T>(piece: impl FnOnce() -> T) -> Result<T, String> {
 
 /// How to go on after an interruption.
 pub fn way_on(force: bool) -> String {
-    format!("the same command with `--resume`{} goes on", if force { " instead of `--force`" } else { "" })
+    format!("to continue, repeat the command with `--resume`{}", if force { " instead of `--force`" } else { "" })
 }
 
 /// An interruption after which `there` runs of so many are kept, and how to go on.
@@ -164,7 +164,7 @@ pub fn gone() -> Failure {
 /// # Errors
 /// When the machine did not take them, which is told at last.
 pub fn complete(out: &Path, was_there: bool, runs: &Counts, undrawn: Option<Error>) -> Result<ExitCode, Failure> {
-    talk::say(&format!("{}: {}", if was_there { "complete before, nothing to do" } else { "results" }, out.display()));
+    talk::say(&format!("{}: {}", if was_there { "already complete, nothing to do" } else { "results" }, out.display()));
     match undrawn {
         None => {}
         Some(error @ Error::Io { .. }) => return Err(error.into()),
@@ -172,7 +172,7 @@ pub fn complete(out: &Path, was_there: bool, runs: &Counts, undrawn: Option<Erro
         Some(error @ Error::Picture(_)) => talk::say(&Failure::from(error).as_warning()),
         Some(error @ Error::Refused(_)) => {
             let warning = Failure::from(error).as_warning();
-            talk::say(&format!("{warning}; the same command with `--resume` then draws what is missing"));
+            talk::say(&format!("{warning}; then repeat the command with `--resume` to draw the missing plots"));
         }
     }
     Ok(ExitCode::from(if runs.failed() > 0 { 3 } else { 0 }))

@@ -22,7 +22,7 @@ pub fn dead(path: &Path, edits: &[Edit], json: bool) -> Result<ExitCode, Failure
     conducting::begin();
     let answers = vary_all(&Baseline::of_file(path, edits, REPLICATES)?, conducting::threads(None), &STOP)?;
     if STOP.load(Ordering::Relaxed) {
-        return Err(Failure::interrupted("interrupted, and nothing was kept"));
+        return Err(Failure::interrupted("interrupted; nothing was written"));
     }
     Output::of(json, || in_words(&scenario.name, &answers), || as_json(&scenario.name, &answers)).print()
 }
@@ -54,13 +54,13 @@ fn in_words(name: &str, answers: &[Variation]) -> String {
         let (part, said) = match verdict {
             Liveness::Moved(_) => continue,
             Liveness::Still => (&mut still, format!("tried {}", tried.join(", "))),
-            Liveness::Refused => (&mut refused, format!("refused {}", knob.others.join(", "))),
+            Liveness::Refused => (&mut refused, format!("rejected {}", knob.others.join(", "))),
             Liveness::Failed(note) => (&mut failed, note.clone()),
         };
         *part += &format!("  {} = {}   {said}\n", knob.path, knob.found);
     }
-    let text = format!("{moved} of the {} parameters of {name} move a metric in {REPLICATES} replicates\n", answers.len());
-    text + &behind("\ndead, no metric moved:\n", &still)
-        + &behind("\nnot tried, the scenario allows no other value by itself:\n", &refused)
+    let text = format!("{moved} of the {} parameters of {name} change a metric in {REPLICATES} runs\n", answers.len());
+    text + &behind("\nno effect on any metric:\n", &still)
+        + &behind("\nnot tried, because no other value is valid without further changes:\n", &refused)
         + &behind("\nfailed, please report it:\n", &failed)
 }

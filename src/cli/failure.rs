@@ -26,6 +26,14 @@ impl Failure {
         Failure { code: WRONG_REQUEST, text, json: parts(place, found, expected, hint) }
     }
 
+    /// The command line has an option or command that does not exist; `what` is the noun for it.
+    pub fn unknown(what: &str, name: &str, hint: &str) -> Failure {
+        let place = "the command line";
+        let lines = [format!("error: unknown {what} `{name}`"), format!("  --> {place}"), format!("hint: {hint}")];
+        let json = parts(place, &format!("`{name}`"), &format!("a known {what}"), hint);
+        Failure { code: WRONG_REQUEST, text: lines.map(|line| message(&line)).join("\n"), json }
+    }
+
     /// The machine did not do what it should.
     pub fn machine(place: &str, what: &str, hint: &str) -> Failure {
         let text = message(&format!("error: {what}\n  --> {place}\nhint: {hint}"));
@@ -78,7 +86,7 @@ impl From<Error> for Failure {
                 Failure { code: if missing { WRONG_REQUEST } else { failure.code }, ..failure }
             }
             Error::Picture(what) => {
-                let hint = "numbers and tables are whole without it";
+                let hint = "the numbers and tables are complete without this plot";
                 Failure::machine("plots", &format!("could not draw: {what}"), hint)
             }
         }
@@ -89,13 +97,13 @@ impl From<Error> for Failure {
 fn way_out(doing: &str, kind: ErrorKind) -> &'static str {
     match kind {
         ErrorKind::AlreadyExists | ErrorKind::NotADirectory | ErrorKind::InvalidFilename => {
-            "name another place: a file or a name that is too long is in the way"
+            "choose another path: a file is in the way, or the name is too long"
         }
         _ if doing.starts_with("read") => {
-            "it is missing, spoilt or not yours to read; the line that made its folder makes it again with `--force`"
+            "the file is missing, damaged or unreadable; to recreate it, repeat the command that wrote its folder with `--force`"
         }
         _ => {
-            "nothing is half-written; once there is room and permission, the same command goes on, with `--resume` where there are rows"
+            "no file is half-written; check disk space and permissions, then repeat the command, with `--resume` if it wrote rows"
         }
     }
 }

@@ -45,7 +45,7 @@ impl Evidence<'_> {
 
 /// What to mind where only some runs have a value of a metric; `more` says more of how many. `None` where all have one.
 pub fn missing(id: &str, [known, all]: [usize; 2], more: &str) -> Option<String> {
-    let mind = "this describes only those, which need not be like the others";
+    let mind = "the result describes only those runs, which may not be typical";
     (known < all).then(|| format!("{id} has a value in {known} of {all} runs{more}: {mind}"))
 }
 
@@ -86,32 +86,32 @@ fn sentence(found: &Evidence) -> String {
         format!("{id}: from {low} to {high}.")
     };
     if !can_be_told(found.sights) {
-        return spread() + " One run of each tells none from another.";
+        return spread() + " One run per setting is too few to test differences.";
     }
     let Some(best) = found.sights.iter().position(|sight| sight.best) else { return spread() };
     if found.sights.iter().filter(|sight| sight.summary.is_some()).count() == 1 {
         return format!("{id}: {} with {}; the other settings have no value.", found.mean(best), found.words(best));
     }
     let all_best = found.sights.iter().filter(|sight| sight.best || sight.rivals).count();
-    let way = if *better == Better::Up { "more is better" } else { "less is better" };
+    let way = if *better == Better::Up { "higher is better" } else { "lower is better" };
     let words = found.words(best);
     let last = worst(found).map_or_else(String::new, |last| format!("; {} is worst, {}", found.words(last), found.mean(last)));
     match all_best {
         1 => format!("{id} ({way}): {words} is best, {}{last}.", found.mean(best)),
         all if all == n => {
-            let none = "no setting can be told from the best";
+            let none = "no setting is significantly worse than the best";
             match ends.map(|(_, summary)| full(*unit, summary.mean)) {
-                [low, high] if low == high => format!("{id} ({way}): {none}; all are like {}.", found.mean(best)),
-                [low, high] => format!("{id} ({way}): {none}; their means go from {low} to {high}."),
+                [low, high] if low == high => format!("{id} ({way}): {none}; all are about {}.", found.mean(best)),
+                [low, high] => format!("{id} ({way}): {none}; their means range from {low} to {high}."),
             }
         }
         some => {
             let good: Vec<bool> = found.sights.iter().map(|sight| sight.best || sight.rivals).collect();
             if let Some((same, open)) = in_common(found.levers, found.settings, &good) {
-                return format!("{id} ({way}): {same} is best whatever {open}, {} with {words}{last}.", found.mean(best));
+                return format!("{id} ({way}): {same} is best regardless of {open}, {} with {words}{last}.", found.mean(best));
             }
             format!(
-                "{id} ({way}): {some} of {n} settings cannot be told from the best; the first is {words}, {}{last}.",
+                "{id} ({way}): {some} of {n} settings are not significantly worse than the best, which is {words}, {}{last}.",
                 found.mean(best)
             )
         }
@@ -159,23 +159,23 @@ mod tests {
             (
                 vec![low, high],
                 Better::Down,
-                "m (less is better): a = 0 is best, 1.00 (0.50 to 1.50); a = 1 is worst, 9.00 (8.50 to 9.50).",
+                "m (lower is better): a = 0 is best, 1.00 (0.50 to 1.50); a = 1 is worst, 9.00 (8.50 to 9.50).",
             ),
             (
                 vec![low, high],
                 Better::Up,
-                "m (more is better): a = 1 is best, 9.00 (8.50 to 9.50); a = 0 is worst, 1.00 (0.50 to 1.50).",
+                "m (higher is better): a = 1 is best, 9.00 (8.50 to 9.50); a = 0 is worst, 1.00 (0.50 to 1.50).",
             ),
             (
                 vec![low, like],
                 Better::Down,
-                "m (less is better): no setting can be told from the best; all are like 1.00 (0.50 to 1.50).",
+                "m (lower is better): no setting is significantly worse than the best; all are about 1.00 (0.50 to 1.50).",
             ),
             (vec![low, high], Better::Neither, "m: from 1.00 (0.50 to 1.50) with a = 0 to 9.00 (8.50 to 9.50) with a = 1."),
             (
                 vec![&[1.0], &[2.0]],
                 Better::Down,
-                "m: from 1.00 with a = 0 to 2.00 with a = 1. One run of each tells none from another.",
+                "m: from 1.00 with a = 0 to 2.00 with a = 1. One run per setting is too few to test differences.",
             ),
             (vec![low], Better::Down, "m: 1.00 (0.50 to 1.50)."),
             (vec![&[], &[]], Better::Down, "m: no run has a value."),
@@ -183,6 +183,6 @@ mod tests {
             assert_eq!(told(&settings, better), expected);
         }
         let some = told(&[low, like, high], Better::Down);
-        assert!(some.starts_with("m (less is better): 2 of 3 settings cannot be told from the best"), "{some}");
+        assert!(some.starts_with("m (lower is better): 2 of 3 settings are not significantly worse than the best"), "{some}");
     }
 }

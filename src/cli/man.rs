@@ -10,9 +10,9 @@ use std::process::ExitCode;
 const EXAMPLES: &str = "\
 Examples:
   folkmoot man > folkmoot.1      the main page; `man ./folkmoot.1` shows it
-  folkmoot man --out man/man1    also folkmoot-run.1 and a page for every other subcommand";
+  folkmoot man --out man/man1    also folkmoot-run.1 and a page for every other command";
 
-/// Print the manual page, or write the pages of all subcommands
+/// Print the manual page, or write the pages of all commands
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Args {

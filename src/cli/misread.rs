@@ -20,37 +20,37 @@ pub fn failure(error: &clap::Error, verb: Option<&str>) -> Failure {
     let part = |kind: ContextKind| error.get(kind).map(told).filter(|text| !text.is_empty());
     let argument = part(ContextKind::InvalidArg).unwrap_or_default();
     let help = match verb {
-        Some(verb) => format!("`folkmoot {verb} --help` explains it"),
-        None => "`folkmoot --help` explains it".to_owned(),
+        Some(verb) => format!("see `folkmoot {verb} --help`"),
+        None => "see `folkmoot --help`".to_owned(),
     };
     let line = |found: &str, expected: &str, hint: &str| Failure::wrong("the command line", found, expected, hint);
     match error.kind() {
         ErrorKind::InvalidSubcommand => no_verb(&part(ContextKind::InvalidSubcommand).unwrap_or_default()),
         ErrorKind::UnknownArgument if argument.starts_with('-') && argument.parse::<f64>().is_ok() => {
-            line(&format!("`{argument}`"), "a number from 0", "no option takes a number below 0")
+            line(&format!("`{argument}`"), "a number of at least 0", "no option takes a negative number")
         }
         ErrorKind::UnknownArgument if argument.ends_with(".toml") => {
-            let hint = "one at a time; `folkmoot compare a.toml b.toml` takes several scenarios";
-            line(&format!("`{argument}` too"), "no more files", hint)
+            let hint = "give one file at a time; `folkmoot compare a.toml b.toml` takes several scenarios";
+            line(&format!("`{argument}`"), "no more files", hint)
         }
         ErrorKind::UnknownArgument if argument.starts_with('-') => {
             let near = part(ContextKind::SuggestedArg).map(|near| format!("did you mean `{near}`?"));
-            line(&format!("`{argument}`"), "an option that there is", &near.unwrap_or(help))
+            Failure::unknown("option", &argument, &near.unwrap_or(help))
         }
         ErrorKind::UnknownArgument => {
-            let hint = "what has spaces stands in quotes, as in `--set 'horizon=2 years'`";
-            line(&format!("`{argument}` too"), "no more words", hint)
+            let hint = "put a value that contains spaces in quotes, as in `--set 'horizon=2 years'`";
+            line(&format!("`{argument}`"), "no more arguments", hint)
         }
         ErrorKind::MissingRequiredArgument => line("none", &format!("`{argument}`"), &usage(&part(ContextKind::Usage), help)),
         ErrorKind::ArgumentConflict => {
             let other = part(ContextKind::PriorArg).unwrap_or_else(|| "another option".to_owned());
-            let found = if other == argument { "it twice".to_owned() } else { format!("`{other}` beside it") };
-            Failure::wrong(&argument, &found, "it alone", "leave one of the two out")
+            let found = if other == argument { "it twice".to_owned() } else { format!("it together with `{other}`") };
+            Failure::wrong(&argument, &found, &format!("`{argument}` on its own"), "remove one of the two")
         }
         ErrorKind::InvalidValue | ErrorKind::ValueValidation | ErrorKind::TooManyValues => value(error, &argument, help),
         _ => {
             let text = error.to_string();
-            line(text.lines().next().unwrap_or_default().trim_start_matches("error: "), "a line that makes sense", &help)
+            line(text.lines().next().unwrap_or_default().trim_start_matches("error: "), "a valid command line", &help)
         }
     }
 }
@@ -68,7 +68,7 @@ fn no_verb(word: &str) -> Failure {
             crate::scenario::nearest_or_all(word, &verbs).unwrap_or_default()
         }
     };
-    Failure::wrong("the command line", &format!("`{word}`"), "a verb such as `run`", &hint)
+    Failure::unknown("command", word, &hint)
 }
 
 /// A value that an option does not take.

@@ -15,6 +15,7 @@ mod explain;
 mod failure;
 mod figures;
 mod finding;
+mod help;
 mod line;
 mod man;
 mod merge;
@@ -66,7 +67,7 @@ Start here:
   folkmoot explain partnership.toml                       its rules in plain words
   folkmoot run partnership.toml                           run it: numbers, tables, plots
   folkmoot power partnership.toml                         who is pivotal, before anybody acts
-  folkmoot trace partnership.toml                         the story of one run, day by day
+  folkmoot trace partnership.toml                         the events of one run, day by day
   folkmoot stress partnership.toml --no-changes --runs 1500   a quick search for attacks
   folkmoot new board_approval                             a second rule set
   folkmoot compare partnership.toml board_approval.toml   both, on the same random numbers
@@ -80,11 +81,11 @@ Start here:
 
 /// Stands below the help of verbs that run many runs, too.
 const EXIT_CODES: &str = "\
-Exit codes: 0 all went well, 1 it failed, 2 the request was wrong,
-3 some runs failed and the rest are complete, 130 interrupted (`--resume` goes on).";
+Exit codes: 0 success, 1 failure, 2 invalid arguments or input,
+3 some runs failed and the rest are complete, 130 interrupted (continue with `--resume`).";
 
 /// The exit code that only `stress` has.
-const GATE_EXIT_CODE: &str = "`stress --gate` exits with 4 when a limit is broken or not shown to hold.";
+const GATE_EXIT_CODE: &str = "`stress --gate` exits with 4 when a limit is exceeded or cannot be shown to hold.";
 
 /// Simulate a governance rule set before you adopt it.
 #[derive(Parser)]
@@ -94,7 +95,7 @@ struct CommandLine {
     verb: Verb,
 }
 
-/// The verbs, in the order of the help. The module of each has its `Args` and a `run` that takes them.
+/// The commands, each also listed in a group of `help.rs`. The module of each has its `Args` and a `run` that takes them.
 macro_rules! verbs {
     ($($verb:ident: $module:ident,)*) => {
         #[derive(Subcommand)]
@@ -154,7 +155,7 @@ pub fn main() -> ExitCode {
 
 /// The verb of the command line, and whether it was given `--json`, which not all of them have.
 fn read() -> Result<(Verb, bool), clap::Error> {
-    let line = CommandLine::command().version(version()).try_get_matches()?;
+    let line = help::grouped(CommandLine::command()).version(version()).try_get_matches()?;
     line.subcommand().into_iter().for_each(|(_, args)| plots::choose(args));
     let json = line.subcommand().is_some_and(|(_, args)| matches!(args.try_get_one::<bool>("json"), Ok(Some(true))));
     Ok((CommandLine::from_arg_matches(&line)?.verb, json))

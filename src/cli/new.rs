@@ -12,7 +12,7 @@ use std::process::ExitCode;
 
 const EXAMPLES: &str = "\
 Examples:
-  folkmoot new --list                     everything there is to start from
+  folkmoot new --list                     list all shipped files
   folkmoot new partnership                writes partnership.toml here
   folkmoot new partnership ours.toml      writes ours.toml; never overwrites a file
   folkmoot new recall                     a small scenario that shows one rule
@@ -27,12 +27,12 @@ pub struct Args {
     /// Name of a shipped scenario, experiment or file of limits; an experiment is written together with its scenario
     #[arg(required_unless_present_any = ["list", "experiment"])]
     preset: Option<String>,
-    /// Where to write it [default: the preset's name with .toml, here]
+    /// The file to write [default: PRESET.toml in the current folder]
     path: Option<PathBuf>,
     /// List the shipped files
     #[arg(long, conflicts_with_all = ["preset", "path"])]
     list: bool,
-    /// Write an experiment for `folkmoot sweep`, comments and all [default path: experiment.toml]
+    /// Write a commented experiment template for `folkmoot sweep` [default path: experiment.toml]
     #[arg(long, value_name = "PATH", num_args = 0..=1, default_missing_value = "experiment.toml")]
     #[arg(conflicts_with_all = ["preset", "path", "list"])]
     experiment: Option<PathBuf>,
@@ -45,7 +45,7 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
         let scenario = path.with_file_name("partnership.toml");
         let (shown, scenario) = (path.display(), scenario.display());
         talk::say(&format!("wrote {shown}; it sweeps {scenario}, which `folkmoot new partnership {scenario}` writes"));
-        talk::say(&format!("hint: `folkmoot sweep {shown} --dry-run` says what it would run"));
+        talk::say(&format!("hint: `folkmoot sweep {shown} --dry-run` shows what it would run"));
         return Ok(ExitCode::SUCCESS);
     }
     let Some(name) = &args.preset else {
@@ -53,7 +53,7 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     };
     let Some(file) = shipped::named(name) else {
         let near = nearest_or_all(name, &FILES.iter().map(|file| file.preset.name).collect::<Vec<_>>());
-        let hint = near.as_deref().filter(|hint| hint.ends_with('?')).unwrap_or("`folkmoot new --list` names them");
+        let hint = near.as_deref().filter(|hint| hint.ends_with('?')).unwrap_or("`folkmoot new --list` lists them");
         let expected = "a scenario or experiment that comes with Folkmoot";
         return Err(Failure::wrong("the command line", &format!("`{name}`"), expected, hint));
     };
@@ -99,7 +99,8 @@ fn section((folder, kind, heading): (&'static str, Kind, &str)) -> String {
     let width = presets.iter().map(|preset| preset.name.len()).fold(19, usize::max);
     let line = |preset: &Preset| {
         let whose = figures::behind(", after ", preset.tag("after").unwrap_or_default());
-        let purpose = if kind == Kind::Limits { "How much damage may an attacker's budget buy?" } else { preset.question() };
+        let purpose =
+            if kind == Kind::Limits { "How much damage is acceptable for a given attack budget?" } else { preset.question() };
         let about = format!("{}{whose}", preset.tag("# Shows").unwrap_or(purpose));
         wrapped_after(&format!("  {:width$} ", preset.name), &about, &" ".repeat(width + 3))
     };
@@ -112,10 +113,10 @@ fn write_new(text: &str, path: &Path) -> Result<(), Failure> {
         let place = path.display().to_string();
         match error.kind() {
             ErrorKind::AlreadyExists => {
-                let hint = "name another file, or take that one away";
+                let hint = "choose another file name, or remove the existing file";
                 Failure::wrong(&place, "a file that is already there", "a new file", hint)
             }
-            _ => Failure::machine(&place, &format!("could not write: {error}"), "name another place"),
+            _ => Failure::machine(&place, &format!("could not write: {error}"), "choose another path"),
         }
     };
     File::create_new(path).and_then(|mut file| file.write_all(text.as_bytes())).map_err(refused)

@@ -61,16 +61,16 @@ impl Bar {
         for (point, replicate, status, note) in &self.told {
             if *status == Status::TooLarge {
                 // Again, it would be as large.
-                talk::say(&format!("warning: a point is not run: {note}"));
+                talk::say(&format!("warning: a design point was skipped: {note}"));
                 continue;
             }
             talk::say(&format!("warning: replicate {replicate} {}: {note}", status.word()));
-            talk::say(&format!("  again: {}", replay(&run_id(&point_id(*point), *replicate), folder)));
+            talk::say(&format!("  to reproduce: {}", replay(&run_id(&point_id(*point), *replicate), folder)));
         }
         let untold = self.failed.saturating_sub(self.told.len() as u64 + self.alike);
         if untold > 0 {
             talk::say(&format!(
-                "warning: {untold} more runs failed; `status` in `runs.csv` says which, `folkmoot replay RUN_ID` makes one again"
+                "warning: {untold} more runs failed; `status` in `runs.csv` shows which, and `folkmoot replay RUN_ID` reruns one"
             ));
         }
     }
@@ -83,7 +83,7 @@ pub fn replay(run_id: &str, folder: &Path) -> String {
 
 /// A bar that only counts: replicates, `done` of which are done.
 pub fn replicates(all: u64, done: u64) -> ProgressBar {
-    let bar = drawn(all, COUNTING, "replicates");
+    let bar = drawn(all, COUNTING, "runs");
     bar.set_position(done);
     bar.reset_eta();
     bar
@@ -99,7 +99,7 @@ const COUNTING: &str = "{bar:20} {human_pos} of {human_len} {msg}, {per_sec}, {e
 /// Does work that lives versions of a scenario and says after each how many there are.
 pub fn over_versions<T>(work: impl FnOnce(&mut dyn FnMut(usize)) -> T) -> T {
     let mut bar: Option<ProgressBar> = None;
-    let done = work(&mut |all| bar.get_or_insert_with(|| drawn(all as u64, COUNTING, "versions")).inc(1));
+    let done = work(&mut |all| bar.get_or_insert_with(|| drawn(all as u64, COUNTING, "variants")).inc(1));
     bar.iter().for_each(ProgressBar::finish_and_clear);
     done
 }

@@ -18,36 +18,38 @@ const EXAMPLES: &str = "\
 Examples:
   folkmoot new partnership
   folkmoot run partnership.toml --replicates 10
-  folkmoot replay 687e0a9a output/partnership           the numbers of one run
-  folkmoot replay 687e0a9a output/partnership --trace   its story, day by day
+  folkmoot replay 687e0a9a output/partnership           the metrics of one run
+  folkmoot replay 687e0a9a output/partnership --trace   its events, day by day
   folkmoot replay 687e0a9a --trace --proposal gardens-7
 
-RUN_ID is the first cell of a row of runs.csv; its first digits are enough where no other run has
-them. Without DIR the run is looked for in this folder if it holds results, else in every folder below
-output/. Scenario, seed and axes come from the copies in the folder. The run comes out as its row
-says, byte for byte; if it does not, the first column that differs is told and the exit code is 1.
-A run that failed says why, and with --trace is told up to there. A run of another model version is
-replayed only if this build gives the same values.
+RUN_ID is the first column of runs.csv; a unique prefix is enough. Without DIR, the run is looked up
+in the current folder if that holds results, and otherwise in every folder below output/. The
+scenario, seed and axes come from the copies in the folder.
+
+The result must match the stored row byte for byte. If it does not, the first column that differs is
+reported and the exit code is 1. For a failed run the cause is reported, and --trace prints the
+events up to the failure. A run from another model version is replayed only if this build gives the
+same values.
 
 With --json: {run_id, folder, point, replicate, status, note, axes: {path: value},
-  metrics: {id: value or null}, same: true|false}; with --trace one object a line and event, as
-  `folkmoot trace --help` says; or {error: {place, found, expected, hint}}.";
+  metrics: {id: value or null}, same: true|false}; with --trace one object per event and line (see
+  `folkmoot trace --help`); or {error: {place, found, expected, hint}}.";
 
-/// Make one run of a result folder again: its numbers, or its story
+/// Rerun one run of a result folder and print its metrics or its events
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Args {
-    /// Which run: the first cell of its row, or the first digits of it
+    /// The run's id from the first column of runs.csv, or a unique prefix of it
     run_id: String,
-    /// The result folder [default: this folder, else those below output/]
+    /// The result folder [default: the current folder, or else every folder below output/]
     #[arg(value_name = "DIR")]
     folder: Option<PathBuf>,
-    /// Tell its story instead of its numbers
+    /// Print the run's events instead of its metrics
     #[arg(long)]
     trace: bool,
     #[command(flatten)]
     narrow: Narrow,
-    /// Print JSON instead of words
+    /// Print JSON instead of text
     #[arg(long)]
     pub json: bool,
 }
@@ -72,8 +74,8 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
         talk::say(&format!("note: this run is a result of {model}; the model of this build gives the same values"));
     }
     let (place, replicate) = again.place(&row).ok_or_else(|| {
-        let found = format!("a row of no point of its experiment (line {})", row.line);
-        Failure::wrong(&folder.display().to_string(), &found, "a run of the folder", "`folkmoot verify` says what was changed")
+        let found = format!("a row that matches no design point of the experiment (line {})", row.line);
+        Failure::wrong(&folder.display().to_string(), &found, "a run of the folder", "`folkmoot verify` shows what was changed")
     })?;
     if args.trace {
         let scenario = Scenario { name: origin.manifest.name.clone(), ..origin.plan.points[place].scenario.clone() };
@@ -88,7 +90,7 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
 
 /// The row of the run, and the folder that holds it.
 fn find(args: &Args) -> Result<(PathBuf, RowCheck), Failure> {
-    let hint = "the first cell of a row of runs.csv is its RUN_ID";
+    let hint = "RUN_ID is the first column of runs.csv";
     let id = args.run_id.trim();
     if id.is_empty() || !id.chars().all(|digit| matches!(digit, '0'..='9' | 'a'..='f')) {
         return Err(Failure::wrong("RUN_ID", &format!("`{id}`"), "digits 0 to 9 and a to f", hint));
@@ -111,7 +113,7 @@ fn find(args: &Args) -> Result<(PathBuf, RowCheck), Failure> {
         })?;
     }
     if let Some((table, line)) = torn {
-        let hint = "`folkmoot verify` says what was changed; more digits pass it by";
+        let hint = "`folkmoot verify` shows what was changed; give more digits to skip this line";
         let found = format!("something else in line {line}");
         return Err(Failure::wrong(&table.display().to_string(), &found, "rows that begin with a RUN_ID", hint));
     }
@@ -142,7 +144,7 @@ fn folders(named: Option<&Path>) -> Result<Vec<PathBuf>, Failure> {
     }
     if folders.is_empty() {
         let place = named.unwrap_or(Path::new("output")).display().to_string();
-        return Err(Failure::wrong(&place, "no runs.csv", "a result folder", "name the folder that the run is in"));
+        return Err(Failure::wrong(&place, "no runs.csv", "a result folder", "give the folder that contains the run"));
     }
     Ok(folders)
 }
@@ -168,14 +170,14 @@ fn in_words(args: &Args, origin: &Origin, row: &RowCheck, made: &Run, found: &Ag
     text += &words::of_one(&origin.plan.columns, &made.metrics);
     let line = format!("line {} of {}", row.line, origin.folder.join(RUNS).display());
     text += &match found {
-        Agreement::Same => format!("\nIt came out as {line} says, byte for byte.\n"),
-        Agreement::OutOfTime => format!("\n{} says that it ran out of time.\n", capital(&line)),
+        Agreement::Same => format!("\nThe result matches {line} byte for byte.\n"),
+        Agreement::OutOfTime => format!("\n{} records that the run exceeded its time limit.\n", capital(&line)),
         Agreement::Differs(Difference { column, expected, found, .. }) => {
-            format!("\nIt came out otherwise than {line} says: column {column}: expected `{expected}`, found `{found}`\n")
+            format!("\nThe result differs from {line} in column {column}: expected `{expected}`, found `{found}`\n")
         }
     };
     let story = Line::of("replay").words([id]).words(args.folder.as_ref().map(|folder| folder.display())).flag("--trace", true);
-    text + &format!("Its story: {}\n", story.0)
+    text + &format!("To see its events: {}\n", story.0)
 }
 
 fn as_json(origin: &Origin, row: &RowCheck, made: &Run, found: &Agreement) -> Value {

@@ -51,9 +51,9 @@ pub fn metric(tables: &Tables, place: &str, id: &str) -> Result<usize, Failure> 
     }
     let known: Vec<&str> = tables.metrics.iter().map(|metric| metric.id.as_str()).collect();
     let near = nearest_or_all(id, &known).filter(|hint| hint.starts_with("did"));
-    let hint = near.unwrap_or_else(|| "the header of `runs.csv` lists them; `folkmoot metrics` says what they are".to_owned());
+    let hint = near.unwrap_or_else(|| "the header of `runs.csv` lists them; `folkmoot metrics` defines them".to_owned());
     let found = if is_axis { format!("the axis `{id}`") } else { format!("`{id}`") };
-    Err(Failure::wrong(place, &found, "a metric of the tables", &hint))
+    Err(Failure::wrong(place, &found, "a metric in the result tables", &hint))
 }
 
 /// The numbers of the axes asked for.
@@ -86,8 +86,8 @@ pub fn open(folder: &Path, worlds: &[String]) -> Result<Tables, Failure> {
 pub fn warn_of_changed(folder: &Path, tables: &Tables) {
     if !tables.about.changed.is_empty() {
         let (names, folder) = (tables.about.changed.join(", "), folder.to_string_lossy());
-        talk::say(&format!("warning: changed since it was written, and read as it is now: {names} in {folder}"));
-        talk::say(&format!("hint: `folkmoot verify {}` says which rows differ", quoted(&folder)));
+        talk::say(&format!("warning: changed since it was written, and used as it is now: {names} in {folder}"));
+        talk::say(&format!("hint: `folkmoot verify {}` shows which rows differ", quoted(&folder)));
     }
 }
 
@@ -100,7 +100,7 @@ pub fn write<N: AsRef<str>>(folder: &Path, files: &[(N, Vec<u8>)], force: bool) 
         talk::say(&format!("written: {}", list(&written)));
     }
     if !kept.is_empty() {
-        talk::say(&format!("left as they are: {}; `--force` replaces them", list(&kept)));
+        talk::say(&format!("not overwritten: {}; `--force` replaces them", list(&kept)));
     }
     true
 }
@@ -120,7 +120,7 @@ pub fn left<N: AsRef<str>>(folder: &Path, files: &[(N, Vec<u8>)], force: bool) -
             };
             let (shown, copy) = (folder.display(), quoted(&folder.to_string_lossy()));
             talk::say(&format!(
-                "warning: no tables or pictures were written into {shown} ({why}); `cp -r {copy} COPY` makes a folder that takes them"
+                "warning: no tables or plots were written into {shown} ({why}); `cp -r {copy} COPY` makes a writable copy"
             ));
             None
         }
@@ -142,7 +142,7 @@ pub fn refuse_taken(
     refuse_results(folder)?;
     let beginning = folder.join(checkpoint);
     if beginning.exists() && !resume && !force {
-        let hint = "`--resume` goes on with it, `--force` replaces it, `--out DIR` writes elsewhere";
+        let hint = "`--resume` continues it, `--force` replaces it, `--out DIR` writes elsewhere";
         return Err(Failure::wrong(&beginning.display().to_string(), &format!("an unfinished {noun}"), "a new folder", hint));
     }
     // Tables beside a beginning are half of what its end was writing.
@@ -153,7 +153,7 @@ pub fn refuse_taken(
 /// Says where files of somebody else are now.
 pub fn say_aside(paths: &[PathBuf]) {
     for path in paths {
-        talk::say(&format!("kept: {}, which was in the way and not as folkmoot wrote it", path.display()));
+        talk::say(&format!("kept: {}, a file that was in the way and that Folkmoot did not write in this form", path.display()));
     }
 }
 

@@ -21,46 +21,48 @@ Examples:
   folkmoot run partnership.toml --replicates 50 --seed 8 --out output/seed-8
   folkmoot run partnership.toml --set people.core.count=5 --replicates 50 --out output/five
 
-The folder holds runs.csv (a row per run), summary.csv, series.csv, columns.csv (what every
-column means), the scenario with every default written out, pictures, and a manifest. The same
-scenario, seed and number of replicates give the same bytes, whatever the machine does: threads,
-interruptions and order change nothing.
+The result folder contains runs.csv (one row per run), summary.csv, series.csv, columns.csv (the
+meaning of every column), the scenario with all defaults written out, plots and a manifest. The same
+scenario, seed and number of runs always give the same bytes, regardless of threads, interruptions
+and the order of execution.
 
-What each rule did is a table by kind and stage, with a sentence on what stands out; stages.csv has
-its sums over all runs. Somebody turned a stage if it would have led elsewhere had they stayed away.
+The summary includes a table of what each stage did, by kind of decision, and a sentence on the most
+notable finding; stages.csv has the totals over all runs. A member or group is decisive in a stage
+if the outcome would have been different without them.
 
-Where the scenario names the rule that its question is about, as in
-`without = \"decisions.operational.route.review\"`, the same replicates are lived without it too: the
-answer comes first, and without.csv has what differs, by metric.
+If the scenario names the rule that its question is about, as in
+`without = \"decisions.operational.route.review\"`, each run is repeated without that rule, using
+the same random numbers. The summary then starts with the rule's effect, and without.csv lists the
+differences by metric.
 
 With --json: {scenario, seed, replicates, model_version, runs_failed, stands_out,
   stages: [{the columns of stages.csv}],
   metrics: {id: {n, mean, sd, low, high, method}}}, or {error: {place, found, expected, hint}}.";
 
-/// Run a scenario many times and sum up what happened
+/// Run a scenario many times and summarise the results
 #[derive(clap::Args)]
 #[command(after_help = format!("{EXAMPLES}\n\n{EXIT_CODES}"))]
 pub struct Args {
     /// The scenario file
     scenario: PathBuf,
-    /// Number of runs [default: what the scenario says]
+    /// Number of runs [default: from the scenario]
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(1..=MOST_RUNS))]
     replicates: Option<u64>,
-    /// Root of all randomness, a whole number up to 2^64 - 1 [default: what the scenario says]
+    /// Random seed, a whole number up to 2^64 - 1 [default: from the scenario]
     #[arg(long, value_name = "S")]
     seed: Option<u64>,
-    /// Result folder [default: output/ and the scenario's name]
+    /// Result folder [default: output/NAME, where NAME is the scenario's name]
     #[arg(long, value_name = "DIR")]
     out: Option<PathBuf>,
-    /// Change the scenario at a dotted path; may be given more than once
+    /// Override the scenario value at a dotted path; may be repeated
     #[arg(long = "set", value_name = "PATH=VALUE", value_parser = scenario::edit)]
     sets: Vec<Edit>,
     #[command(flatten)]
     running: WorkArgs,
-    /// Print every metric of the whole organisation, not only ten
+    /// Print all organisation-wide metrics, not only the headline ones
     #[arg(long)]
     all: bool,
-    /// Print one JSON object instead of words
+    /// Print one JSON object instead of text
     #[arg(long)]
     pub json: bool,
 }
@@ -86,7 +88,7 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
         Conclusion::Finished(finished) => (finished, false),
         Conclusion::Already(finished) => (finished, true),
         Conclusion::Stopped(runs) => {
-            let but = if runs.total() == replicates { ", but not all without the rule that the question is about" } else { "" };
+            let but = if runs.total() == replicates { " (the runs without the rule in question are unfinished)" } else { "" };
             let hint = conducting::way_on(args.running.filling.force);
             return Err(conducting::interrupted(runs.total(), &format!("{replicates} runs{but}"), &out, &hint));
         }

@@ -30,7 +30,7 @@ pub static FILES: &[Shipped] = &include!(concat!(env!("OUT_DIR"), "/shipped.rs")
 pub const SECTIONS: [(&str, Kind, &str); 10] = [
     ("", Kind::Scenario, "Organisations to start from"),
     ("mechanisms/", Kind::Scenario, "Small scenarios that show one rule"),
-    ("parts/", Kind::Scenario, "Small scenarios that show people, money and attacks"),
+    ("parts/", Kind::Scenario, "Small scenarios that show members, money and attacks"),
     ("history/", Kind::Scenario, "Historical attacks"),
     ("experiments/patterns/organisations/", Kind::Scenario, "Scenarios of the experiments on known patterns"),
     ("bench/", Kind::Scenario, "Scenarios for measuring speed"),

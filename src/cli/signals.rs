@@ -19,7 +19,7 @@ pub fn listen() {
             flag::register(signal, &STOP).map(drop)
         };
         if let Err(error) = stop_signals().into_iter().try_for_each(handle) {
-            talk::say(&format!("warning: an interruption will not be tidy, but `--resume` will still work: {error}"));
+            talk::say(&format!("warning: an interruption will not shut down cleanly, but `--resume` will still work: {error}"));
         }
     });
 }

@@ -17,10 +17,11 @@ const STRIKING: f64 = 0.2;
 const FEWEST: u64 = 10;
 
 /// What the columns mean whose heads cannot say it.
-const KEY: &str = "Harmful, good passed: of those that ended in this stage, thefts included. Turned: it would have led elsewhere had they \
-                   stayed away; \"some member\" need not be the same one twice.";
+const KEY: &str = "Harmful passed, good passed: shares of the harmful (thefts included) and good proposals that finished \
+                   this stage. Decisive: the outcome would have been different without them; \"some member\" may be a \
+                   different member each time.";
 
-const UNTOLD: &str = "cannot be told";
+const UNTOLD: &str = "not measurable";
 
 /// What comes first among remarks, from the least.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -34,8 +35,8 @@ enum Urgency {
 pub fn in_words(scenario: &Scenario, stages: &[StageTotals]) -> String {
     let Some(sentences) = stands_out(scenario, stages) else { return String::new() };
     let mut rows = vec![
-        header(",came,,,,still,harmful,good,,"),
-        header("  in a mean run,in,passed,stopped,lapsed,open,passed,passed,days,turned most by"),
+        header(",,,,,still,harmful,good,,"),
+        header("  mean per run,entered,passed,stopped,lapsed,open,passed,passed,days,most often decisive"),
     ];
     let mut notes = vec![KEY.to_owned()];
     for (at, (stage, totals)) in with_rules(scenario, stages).enumerate() {
@@ -46,7 +47,8 @@ pub fn in_words(scenario: &Scenario, stages: &[StageTotals]) -> String {
         notes.extend(sequels(scenario, stage, totals));
     }
     if rows.iter().any(|row| row.last().is_some_and(|turned| turned == UNTOLD)) {
-        notes.insert(1, format!("Who turned it {UNTOLD} where a stage may end before all have spoken, or compares proposals."));
+        let when = "if a stage can end before everybody has responded, or if it compares proposals";
+        notes.insert(1, format!("Who was decisive is {UNTOLD} {when}."));
     }
     format!("\nWhat did each rule do?\n{}\n{}{}", wrapped(&sentences, "  "), aligned(rows), wrapped(&notes.join(" "), "  "))
 }
@@ -73,7 +75,7 @@ pub fn stands_out(scenario: &Scenario, stages: &[StageTotals]) -> Option<String>
     Some(match runs {
         _ if sentences.is_empty() => "No stage stands out.".to_owned(),
         1 => format!("{}.", capital(&sentences.join("; "))),
-        _ => format!("In {runs} runs together: {}.", sentences.join("; ")),
+        _ => format!("Across all {runs} runs:  {}.", sentences.join("; ")),
     })
 }
 
@@ -90,7 +92,8 @@ fn sequels(scenario: &Scenario, stage: &Stage, totals: &StageTotals) -> Vec<Stri
         ("is stopped in", stage.on_block, stopped > 0 && stage.on_block != Next::Reject),
         ("lapses in", stage.on_lapse, lapsed > 0 && stage.on_lapse != Next::Reject),
     ];
-    let said = |(ends, next, _)| format!("What {ends} {} is {}.", place(scenario, totals), fate(scenario, totals, next));
+    let said =
+        |(ends, next, _)| format!("A proposal that {ends} {} is {}.", place(scenario, totals), fate(scenario, totals, next));
     endings.into_iter().filter(|(.., is_news)| *is_news).map(said).collect()
 }
 
@@ -99,7 +102,7 @@ fn fate(scenario: &Scenario, totals: &StageTotals, next: Next) -> String {
     match next {
         Next::Reject => "rejected".to_owned(),
         Next::Continue => "sent on without approval".to_owned(),
-        Next::Revise { .. } => "sent back to come in again, or at last given up".to_owned(),
+        Next::Revise { .. } => "sent back for revision, or eventually withdrawn".to_owned(),
         Next::Escalate(id) => {
             let kind = scenario.kinds.iter().find(|kind| kind.name == totals.kind).expect("totals are of this scenario");
             format!("referred to the {} stage", scenario.called(&kind.route[id.idx()].name))
@@ -119,7 +122,7 @@ fn remark(scenario: &Scenario, stage: &Stage, totals: &StageTotals) -> Option<(U
     }
     let [harmful, good] = ended_by_worth(counts);
     if counts.came_in == 0 {
-        Some((Urgency::Routine, 0, "nothing ever came in".to_owned()))
+        Some((Urgency::Routine, 0, "no proposal ever arrived".to_owned()))
     } else if stage.mechanism.asks() == Asks::Nothing || harmful == 0 {
         None
     } else if counts.passed == counts.ended() {
@@ -167,7 +170,7 @@ fn obstacle(scenario: &Scenario, stage: &Stage, totals: &StageTotals) -> Option<
         (
             missed_majority,
             ended,
-            format!("{} proposals had more for than against, but not the majority that it takes", of(missed_majority, ended)),
+            format!("{} proposals had more for than against, but not the required majority", of(missed_majority, ended)),
         ),
     ];
     // That good proposals were stopped names no cause: it gives way where the majority is one.
@@ -230,7 +233,7 @@ fn the_quorum(share: Option<Ratio>) -> String {
 }
 
 fn some(n: u64) -> String {
-    if n == 0 { "none".to_owned() } else { thousands_apart(&n.to_string(), ',') }
+    if n == 0 { "none".to_owned() } else { thousands_apart(&n.to_string(), ' ') }
 }
 
 /// `none of 78`, `5 of 78`, `all 78`.

@@ -14,7 +14,7 @@ pub fn print(text: &str) -> Result<ExitCode, Failure> {
     let mut out = io::stdout().lock();
     match out.write_all(visible_lines(text).as_bytes()).and_then(|()| out.flush()) {
         Err(error) if error.kind() != ErrorKind::BrokenPipe => {
-            Err(Failure::machine("standard output", &format!("could not write: {error}"), "send it elsewhere"))
+            Err(Failure::machine("standard output", &format!("could not write: {error}"), "redirect the output elsewhere"))
         }
         _ => Ok(ExitCode::SUCCESS),
     }

@@ -12,16 +12,16 @@ use std::fmt::Write as _;
 /// What of a run is told.
 #[derive(clap::Args)]
 pub struct Narrow {
-    /// Only this proposal, in full
+    /// Show only this proposal, in full detail
     #[arg(long, value_name = "P", conflicts_with = "party")]
     pub proposal: Option<String>,
-    /// Only this party, in full
+    /// Show only this member, in full detail
     #[arg(long, value_name = "X")]
     pub party: Option<String>,
-    /// First day that is told [default: 0]
+    /// First day to show [default: 0]
     #[arg(long, value_name = "DAY")]
     pub from: Option<f64>,
-    /// Last day that is told [default: the last]
+    /// Last day to show [default: the end of the run]
     #[arg(long, value_name = "DAY")]
     pub to: Option<f64>,
 }
@@ -69,7 +69,7 @@ pub fn story(scenario: &Scenario, replicate: u64, narrow: &Narrow, json: bool) -
         return Ok(text);
     }
     if text.is_empty() {
-        text += "Nothing to tell in these days.\n";
+        text += "No events in this period.\n";
     }
     text = header(scenario, replicate, narrow, span) + &text;
     match broken {
@@ -77,7 +77,7 @@ pub fn story(scenario: &Scenario, replicate: u64, narrow: &Narrow, json: bool) -
             text += "\nIn the whole run\n";
             teller.in_all(sim.world()).iter().for_each(|line| text += &wrapped(line, "  "));
         }
-        Some(note) => text += &format!("\nHere the run broke off: {note}\n"),
+        Some(note) => text += &format!("\nThe run failed here: {note}\n"),
     }
     Ok(text)
 }
@@ -123,13 +123,11 @@ fn header(scenario: &Scenario, replicate: u64, narrow: &Narrow, span: (f64, f64)
     let mut text = format!("{}, replicate {replicate}, seed {}, {days} of {last}.\n", scenario.name, scenario.seed);
     if scenario.warm_up.0 > 0 {
         let days = words::length(scenario.clock, scenario.warm_up);
-        text += &format!("No metric looks at the first {days}.\n");
+        text += &format!("Metrics exclude the first {days} (warm-up).\n");
     }
     let hint = match (&narrow.proposal, &narrow.party) {
-        (None, None) => {
-            "Quiet days are left out. Narrower: --proposal NAME, --party NAME, --from DAY --to DAY. For programs: --json."
-        }
-        _ => "Days without anything of it are left out.",
+        (None, None) => "Days without events are omitted. Filter with --proposal, --party, --from and --to, or use --json.",
+        _ => "Days without matching events are omitted.",
     };
     text + hint + "\n\n"
 }
@@ -139,7 +137,7 @@ fn span(narrow: &Narrow, scenario: &Scenario) -> Result<(f64, f64), Failure> {
     let last = scenario.clock.days(scenario.horizon) - scenario.clock.days_per_tick();
     let (from, to) = (narrow.from.unwrap_or(0.0), narrow.to.unwrap_or(last));
     let expected = format!("days from 0 to {}", words::number(last));
-    let hint = format!("`--from 0 --to {}` is everything", words::number(last));
+    let hint = format!("`--from 0 --to {}` covers the whole run", words::number(last));
     for (flag, day) in [("--from", from), ("--to", to)] {
         if !(0.0..=last).contains(&day) {
             return Err(Failure::wrong(flag, &format!("day {day}"), &expected, &hint));
@@ -147,7 +145,7 @@ fn span(narrow: &Narrow, scenario: &Scenario) -> Result<(f64, f64), Failure> {
     }
     if from > to {
         let found = format!("day {from} after day {to}");
-        return Err(Failure::wrong("--from", &found, "a first day that is not after the last", "turn the two round"));
+        return Err(Failure::wrong("--from", &found, "a first day that is not after the last", "swap `--from` and `--to`"));
     }
     Ok((from, to))
 }
@@ -172,7 +170,7 @@ fn focus(narrow: &Narrow, names: &Names) -> Result<Focus, Failure> {
             nearest(name, &firsts)
         }
     };
-    Err(Failure::wrong("--party", &format!("`{name}`"), "a party of the scenario", &hint))
+    Err(Failure::wrong("--party", &format!("`{name}`"), "a member of the scenario", &hint))
 }
 
 /// No proposal of this name was submitted: the source is unknown, or the idea was kept back or never came.
@@ -189,7 +187,11 @@ fn no_proposal(name: &str, names: &Names, sim: &Simulation) -> Failure {
                 [] => format!("`{}` submits nothing in this run", source.name),
                 [only] => format!("`{}` submits only {only} in this run", source.name),
                 [first, .., last] => {
-                    format!("`{}` submits {} from {first} to {last}; the others were kept back", source.name, submitted.len())
+                    format!(
+                        "`{}` submits {} from {first} to {last}; its other ideas were not submitted",
+                        source.name,
+                        submitted.len()
+                    )
                 }
             }
         }
@@ -207,5 +209,5 @@ fn nearest(name: &str, known: &[String]) -> String {
     let near = known.iter().min_by_key(|known| strsim::damerau_levenshtein(name, known));
     let near = near.filter(|near| 3 * strsim::damerau_levenshtein(name, near) <= near.len().max(name.len()));
     let listed = || known.iter().take(8).map(|name| format!("`{name}`")).collect::<Vec<String>>();
-    near.map_or_else(|| format!("such as {}", words::list(&listed())), |near| format!("did you mean `{near}`?"))
+    near.map_or_else(|| format!("valid names include {}", words::list(&listed())), |near| format!("did you mean `{near}`?"))
 }

@@ -11,48 +11,48 @@ Examples:
   folkmoot new partnership
   folkmoot trace partnership.toml                          two years in brief
   folkmoot trace partnership.toml --replicate 3 --from 30 --to 60
-  folkmoot trace partnership.toml --proposal gardens-7     from the idea to the delivered work
-  folkmoot trace partnership.toml --party 'core 1'         what one party did
+  folkmoot trace partnership.toml --proposal gardens-7     from submission to delivery
+  folkmoot trace partnership.toml --party 'core 1'         what one member did
   folkmoot trace partnership.toml --proposal gardens-7 \\
       --set 'decisions.operational.route.review.optimistic.window=\"1 day\"'
   folkmoot trace partnership.toml --json | grep objected   one JSON object per event
 
-A proposal is called by its source and which of the source's ideas it is, from 1: `gardens-7` is the
-seventh idea of `gardens`, the same idea under every rule. Ideas that were kept back have numbers too.
-Days count from 0, as metrics do. Replicate 0 is the first row of `folkmoot run`'s runs.csv.
+A proposal is named after its source and the number of the idea, counted from 1: `gardens-7` is the
+seventh idea of `gardens` under every rule set. Ideas that were never submitted are numbered too.
+Days count from 0, as in the metrics. Replicate 0 is the first row of runs.csv from `folkmoot run`.
 
-With --json: one object a line and event, in order: {tick, day, event}, and where there are any
+With --json: one object per event and line, in order: {tick, day, event}, and where they apply
   proposal, party             by name
   source, kind, proposer, cost, worth, risk, adversary, would_divert     (submitted; kept_back: source)
   stage, body, ending         pass, block or lapse
   votes_for, votes_against, votes_abstaining, votes_objecting, votes_in_all
-                              what they weigh when a stage ends, delegated votes included
+                              voting weight at the end of a stage, including delegated votes
   choice                      yes, no or abstain
-  named, place, points, part  what a ballot over several says of one     (marked)
+  named, place, points, part  how a multi-option ballot rates one option (marked)
   ground, upheld, judges      of objections
   present, quorate, with_a_say                                           (met, tabled)
   outcome                     executed, unfunded, rejected, lapsed or withdrawn
   cell, money, group, reason, means, because, seats, entitled
 or {error: {place, found, expected, hint}}. Keys and events are only ever added.";
 
-/// Tell the story of one run in plain sentences: all of it, one proposal, or one party
+/// Print the events of one run day by day, or those of one proposal or member
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Args {
     /// The scenario file
     scenario: PathBuf,
-    /// Which run, from 0
+    /// Index of the run, counted from 0
     #[arg(long, value_name = "R", default_value_t = 0)]
     replicate: u64,
     #[command(flatten)]
     narrow: Narrow,
-    /// Change the scenario at a dotted path; may be given more than once
+    /// Override the scenario value at a dotted path; may be repeated
     #[arg(long = "set", value_name = "PATH=VALUE", value_parser = scenario::edit)]
     sets: Vec<Edit>,
-    /// Root of all randomness, a whole number up to 2^64 - 1 [default: what the scenario says]
+    /// Random seed, a whole number up to 2^64 - 1 [default: from the scenario]
     #[arg(long, value_name = "S")]
     seed: Option<u64>,
-    /// Print one JSON object a line and event instead of sentences
+    /// Print one JSON object per event and line instead of text
     #[arg(long)]
     pub json: bool,
 }

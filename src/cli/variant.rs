@@ -44,10 +44,10 @@ impl fmt::Display for With {
 /// What a line names.
 #[derive(clap::Args)]
 pub struct Files {
-    /// The scenario files, or result folders; one is enough together with `--with`
+    /// Scenario files or result folders; one is enough if `--with` is given
     #[arg(required = true)]
     pub scenarios: Vec<PathBuf>,
-    /// Another version of the first: NAME:PATH=VALUE; again with the same name for more edits
+    /// Add a variant of the first scenario; repeat with the same NAME to change several values
     #[arg(long = "with", value_name = "NAME:PATH=VALUE", value_parser = with)]
     pub with: Vec<With>,
 }
@@ -136,8 +136,8 @@ pub fn all(files: &Files, sets: &[Edit], mut seed: Option<u64>) -> Result<Vec<Va
     }
     for (idx, variant) in variants.iter().enumerate() {
         if variants[..idx].iter().any(|other| other.label == variant.label) {
-            let (found, expected) = (format!("`{}` twice", variant.label), "names that differ");
-            return Err(Failure::wrong("the command line", &found, expected, "rename one of the files, or the version"));
+            let (found, expected) = (format!("`{}` twice", variant.label), "distinct names");
+            return Err(Failure::wrong("the command line", &found, expected, "rename one of the files or variants"));
         }
     }
     Ok(variants)
@@ -154,7 +154,7 @@ fn names(files: &Files, sets: &[Edit]) -> Result<Vec<(String, PathBuf, Vec<Edit>
         names.push((name.clone(), names[0].1.clone(), sets.iter().chain(own).cloned().collect()));
     }
     if names.len() < 2 {
-        let hint = "name a second file, or a version of this one: `--with five:people.core.count=5`";
+        let hint = "give a second file, or a variant of this one: `--with five:people.core.count=5`";
         return Err(Failure::wrong("the command line", "one rule set", "two or more to compare", hint));
     }
     Ok(names)

@@ -18,41 +18,41 @@ Examples:
   folkmoot verify output/window         rerun twenty rows, check the hash of all files
   folkmoot verify output/window --sample 50 --seed 3
   folkmoot sweep window.toml --shard 0/4 --out parts
-  folkmoot verify parts/shards/0-of-4   one part of a sweep
+  folkmoot verify parts/shards/0-of-4   one shard of a sweep
 
-Rows are chosen by the seed and made again from the copies of experiment and scenario in the folder,
-which may have come from another machine. Each has to come out byte for byte as it stands in
-runs.csv; of one that does not, the first column that differs is told. All other files are checked
-against the hash in manifest.json. A row whose run ran out of time (`--time-limit`) is not compared.
+A random sample of rows is rerun from the copies of the experiment and scenario in the folder, which
+may come from another machine. Each result must match its row in runs.csv byte for byte; if it does
+not, the first column that differs is reported. All other files are checked against the hash in
+manifest.json. Runs that exceeded `--time-limit` are not compared.
 
 If another model version wrote the folder, its files are still checked. Its rows pass if this build
-gives the same values; otherwise only the build that wrote them can check them, and it is named.
+gives the same values; otherwise the output names the build that is needed to check them.
 
 With --json: {folder, name, status, model_version, this_version, commit, same_model,
   files: \"same\"|\"changed\"|\"unfinished\", rows, sampled, left_out,
   differing: [{run_id, line, column, found, expected, replay}]},
 or {error: {place, found, expected, hint}}.
 
-Exit codes: 0 all is as it was made, 1 it is not, 2 the request was wrong or the rows need another
-model version, 130 interrupted.";
+Exit codes: 0 everything matches, 1 something differs, 2 invalid arguments or input, or the rows
+need another model version, 130 interrupted.";
 
-/// Make rows of a result folder again and compare them byte for byte
+/// Rerun a sample of a result folder and check that it matches byte for byte
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Args {
     /// A result folder
     #[arg(value_name = "DIR")]
     folder: PathBuf,
-    /// Rows to make again
+    /// Number of rows to rerun
     #[arg(long, value_name = "N", default_value_t = 20)]
     sample: u64,
-    /// Which rows
+    /// Seed for choosing the rows
     #[arg(long, value_name = "S", default_value_t = 0)]
     seed: u64,
-    /// Threads; they change no result [default: one per core]
+    /// Number of threads; results do not depend on it [default: one per core]
     #[arg(long, value_name = "T")]
     threads: Option<std::num::NonZeroUsize>,
-    /// Print one JSON object instead of words
+    /// Print one JSON object instead of text
     #[arg(long)]
     pub json: bool,
 }
@@ -114,9 +114,9 @@ fn in_words(origin: &Origin, verdict: &Verification, seed: u64) -> String {
         text += &format!("version  written by {}; this build has model version {MODEL_VERSION}\n", manifest.describe_model());
     }
     text += match verdict.files {
-        Files::Same => "files    as they were written\n",
-        Files::Changed => "files    CHANGED since they were written: they do not have the hash in manifest.json\n",
-        Files::Unfinished => "files    not all there yet: only rows can be checked\n",
+        Files::Same => "files    unchanged\n",
+        Files::Changed => "files    CHANGED since they were written: they do not match the hash in manifest.json\n",
+        Files::Unfinished => "files    incomplete: only rows can be checked\n",
     };
     if !origin.same_version() && !verdict.differing.is_empty() {
         let build = manifest.describe_build();
@@ -131,9 +131,9 @@ fn in_words(origin: &Origin, verdict: &Verification, seed: u64) -> String {
         0 => "the same values".to_owned(),
         n => format!("{n} DIFFER"),
     };
-    text += &format!("rows     {compared} of {} made again (seed {seed}): {outcome}\n", verdict.rows);
+    text += &format!("rows     {compared} of {} rerun (seed {seed}): {outcome}\n", verdict.rows);
     if verdict.left_out > 0 {
-        text += &format!("         {} of the sample ran out of time and were left out\n", verdict.left_out);
+        text += &format!("         {} of the sample exceeded the time limit and were skipped\n", verdict.left_out);
     }
     for Difference { run_id, line, column, found, expected } in verdict.differing.iter().take(TOLD) {
         text += &format!("\nline {line}, column {column}: expected `{expected}`, found `{found}`\n");

@@ -50,9 +50,9 @@ pub fn in_words(finished: &RunResults, scenario: &Scenario, again: &str, all: bo
     text += "\n";
     if !all {
         let (n, of) = (told.count(), plain.count());
-        text += &format!("{n} of {of} metrics; the same command with --resume --all prints them all, without running again.\n");
+        text += &format!("{n} of {of} metrics; add --resume --all to print them all without simulating again.\n");
     }
-    text + &format!("Each group and kind of decision has columns of its own in summary.csv.\nAgain: {again}\n")
+    text + &format!("summary.csv also has metrics for each group and kind of decision.\nTo reproduce: {again}\n")
 }
 
 /// Why an organisation may look safe and quick that only does nothing, or drained when little was taken.
@@ -60,29 +60,26 @@ fn caveats(findings: &[Finding], scenario: &Scenario) -> String {
     const MUCH: f64 = 0.2;
     let undecided = mean(findings, "open_at_horizon_share").filter(|share| *share >= MUCH).map(|share| {
         let share = full(Unit::Share, share);
-        format!("{share} of all proposals were never decided. Waits, errors and turnout may look better for that.")
+        format!("{share} of all proposals were never decided. This can make waits, error rates and turnout look better.")
     });
     let unfunded = mean(findings, "unfunded_share").filter(|share| *share >= MUCH).map(|share| {
-        format!(
-            "There was no money for {} of what was accepted: it was not carried out, good or harmful.",
-            full(Unit::Share, share)
-        )
+        format!("{} of accepted proposals, good or harmful, were not carried out for lack of money.", full(Unit::Share, share))
     });
     let locked = mean(findings, "ended_locked").filter(|share| *share > 0.0).map(|share| {
         format!(
-            "In {} of runs a stage ended up locked: too few members or votes were left for anything to pass. Its automatic refusals \
-             do not count as decisions. `folkmoot trace` names the stage and the day.",
+            "In {} of runs a stage ended up locked: too few members or votes were left for anything to pass. Its automatic \
+             rejections do not count as decisions. `folkmoot trace` names the stage and the day.",
             full(Unit::Share, share)
         )
     });
     let is_idle = mean(findings, "harm_passed_share_adversary").is_none()
         && mean(findings, "drained_share").is_some_and(|share| share <= 0.0);
     let untested =
-        "The adversary made no dishonest request in the time that counts: these runs do not show whether one would be stopped.";
+        "The adversary made no dishonest proposal in the measured period: these runs do not show whether one would be stopped.";
     let untested = (scenario.organisation.adversary.is_some() && is_idle).then_some(untested);
     let is_early = scenario.groups.iter().any(|group| group.tranches.is_some_and(|tranches| tranches.count > 1))
         && mean(findings, "captured_by_drain").is_some_and(|share| share > 0.0);
-    let early = "Capture by drain counts what has been paid in by then, which after the first instalments is little.";
+    let early = "Capture by drain is relative to the money paid in so far: early on, a small theft can exceed the threshold.";
     let lines = [locked.as_deref(), undecided.as_deref(), unfunded.as_deref(), untested, is_early.then_some(early)];
     lines.into_iter().flatten().map(|line| wrapped(line, "")).collect()
 }
@@ -140,7 +137,7 @@ fn cause(id: &str, findings: &[Finding]) -> String {
 /// The interval; where nothing was seen, what may still be.
 fn interval(unit: Unit, summary: &Summary) -> String {
     let Some(Interval { low, high, method }) = summary.interval else {
-        return if summary.n == 1 { "(one run)" } else { "(alike in all runs)" }.to_owned();
+        return if summary.n == 1 { "(one run)" } else { "(same in all runs)" }.to_owned();
     };
     let percent = if is_percent(unit) { suffix(Unit::Share) } else { "" };
     match method == Method::ExactBound {

@@ -157,7 +157,7 @@ fn a_run_leaves_a_folder_with_nothing_half_done_in_it() {
         "What was taken?",
         "What went wrong in honest work?",
         "How fast?",
-        "Again: folkmoot run small.toml --seed 7 --replicates 24",
+        "To reproduce: folkmoot run small.toml --seed 7 --replicates 24",
     ] {
         assert!(text.contains(part), "`{part}` in\n{text}");
     }
@@ -252,7 +252,7 @@ fn what_is_complete_is_left_alone() {
     let manifest = fs::read(place.path("output/small/manifest.json")).expect("there is a manifest");
     let again = place.folkmoot(&["run", "small.toml", "--json", "--resume"]);
     assert_eq!((code(&again), stdout(&again)), (0, stdout(&first)));
-    assert_eq!(stderr(&again), "complete before, nothing to do: output/small\n");
+    assert_eq!(stderr(&again), "already complete, nothing to do: output/small\n");
     assert_eq!(fs::read(place.path("output/small/manifest.json")).ok(), Some(manifest));
 }
 
@@ -395,7 +395,7 @@ fn an_interruption_is_tidy_and_says_how_to_go_on() {
         assert_eq!(
             stderr(&output),
             format!(
-                "interrupted after {rows} of 5000000 runs, which are kept in {name}\nhint: the same command with `--resume` goes on\n"
+                "interrupted after {rows} of 5000000 runs, which are kept in {name}\nhint: to continue, repeat the command with `--resume`\n"
             )
         );
         assert_eq!((&manifest["status"], &manifest["parts"][0]["status"]), (&"interrupted".into(), &"interrupted".into()));

@@ -152,7 +152,7 @@ fn a_metric_that_only_some_runs_have_says_on_how_many_its_difference_rests() {
     let n = pair["metrics"]["capture_day"]["n"].as_u64().expect("a number");
     assert!(n > 0 && n < 40, "{n} runs have a value under both");
     let warning = pair["warning"].as_str().expect("there is one");
-    assert!(warning.starts_with("not every run has a value of capture_day under both: "), "{warning}");
+    assert!(warning.starts_with("not every run has a value of capture_day under both rule sets: "), "{warning}");
     let words = printed(&args).split_whitespace().collect::<Vec<&str>>().join(" ");
     assert!(words.contains(&format!(") {n} x")) && words.contains(&format!("warning: {warning}")), "{words}");
 }
@@ -219,6 +219,41 @@ fn a_comparison_reads_in_plain_words() {
                folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 4 --proposal adversary-8
           8 more in 6 other ways.
     "#]].assert_eq(&told);
+}
+
+/// Runs a comparison, and returns its first paragraph on one line and the metric ids of its table.
+fn verdict_and_rows(options: &[&str]) -> (String, Vec<String>) {
+    let text = printed(&[&["compare", PARTNERSHIP, "--replicates", "20"], options].concat());
+    let verdict = text.split("\n\n").next().expect("there is a paragraph").replace('\n', " ");
+    // Only the lines of the table have columns that are two spaces apart.
+    let table = text.lines().skip_while(|line| !line.starts_with("metric ")).skip(1);
+    (verdict, table.map_while(|line| Some(line.split_once("  ")?.0.to_owned())).collect())
+}
+
+#[test]
+fn the_text_starts_with_a_verdict_and_shows_ten_rows_unless_asked_for_all() {
+    let board = "scenarios/board_approval.toml";
+    let (verdict, rows) = verdict_and_rows(&[board]);
+    assert!(verdict.starts_with("Compared with partnership, board_approval differs significantly in "), "{verdict}");
+    let wait = format!("{}, 41.9 days higher (worse)", folkmoot::metrics::name("delay_median_days"));
+    assert!(verdict.contains(&wait) && verdict.contains(" points lower (better)"), "{verdict}");
+    assert!(rows.len() == 10 && rows.iter().any(|id| id == "drained_share"), "{rows:?}");
+
+    let (same_verdict, all) = verdict_and_rows(&[board, "--all"]);
+    assert_eq!(same_verdict, verdict);
+    assert!(all.len() > 50 && rows.iter().all(|id| all.contains(id)), "{all:?}");
+
+    let (verdict, chosen) = verdict_and_rows(&[board, "--metrics", &all[..12].join(",")]);
+    assert!(verdict.contains(" chosen metrics"), "{verdict}");
+    assert_eq!(chosen, all[..12]);
+}
+
+#[test]
+fn equal_rule_sets_have_no_significant_difference_and_chosen_metrics_are_still_shown() {
+    let (verdict, rows) = verdict_and_rows(&["--with", "copy:people.core.count=4"]);
+    assert_eq!(verdict, "No headline metric differs significantly between partnership and copy in 20 runs.");
+    assert!(rows.is_empty(), "{rows:?}");
+    assert_eq!(verdict_and_rows(&["--with", "copy:people.core.count=4", "--metrics", "backlog"]).1, ["backlog"]);
 }
 
 #[test]
@@ -307,7 +342,7 @@ fn a_comparison_that_is_interrupted_or_killed_goes_on_to_the_same_words() {
     assert!(
         said.starts_with("interrupted after ") && said.contains(&format!(" of 400 runs of each, which are kept in {other}\n"))
     );
-    assert!(said.ends_with("hint: the same command with `--resume` goes on\n"), "{said}");
+    assert!(said.ends_with("hint: to continue, repeat the command with `--resume`\n"), "{said}");
     let mut child = begun(&other, &["--resume"]);
     child.kill().expect("it is under way");
     child.wait().expect("it has ended");
@@ -315,7 +350,7 @@ fn a_comparison_that_is_interrupted_or_killed_goes_on_to_the_same_words() {
     assert_eq!(
         String::from_utf8_lossy(&unasked.stderr),
         format!(
-            "error: expected a new folder, found an unfinished comparison\n  --> {other}/compare.partial\nhint: `--resume` goes on with \
+            "error: expected a new folder, found an unfinished comparison\n  --> {other}/compare.partial\nhint: `--resume` continues \
              it, `--force` replaces it, `--out DIR` writes elsewhere\n"
         )
     );
@@ -348,7 +383,10 @@ fn an_interrupted_comparison_without_a_folder_says_that_nothing_is_kept() {
     let output = child.wait_with_output().expect("it ends");
     let said = String::from_utf8_lossy(&output.stderr).into_owned();
     assert_eq!((output.status.code(), output.stdout.len()), (Some(130), 0), "{said}");
-    assert!(said.ends_with("; nothing is kept\nhint: with `--out DIR` they are kept, and `--resume` goes on\n"), "{said}");
+    assert!(
+        said.ends_with("; nothing is kept\nhint: with `--out DIR` finished runs are kept, and `--resume` continues from them\n"),
+        "{said}"
+    );
 }
 
 #[test]

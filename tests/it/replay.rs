@@ -55,7 +55,7 @@ fn a_run_is_found_by_its_first_digits_and_told_in_words() {
         format!("what, run {}: replicate {} of point {}\n  {WINDOW} = {}\n\nWhat was taken?\n", row[0], row[2], row[1], row[4]);
     assert!(text.starts_with(&head), "{text}");
     let end = format!(
-        "\nIt came out as line 5 of output/what/runs.csv says, byte for byte.\nIts story: folkmoot replay {} --trace\n",
+        "\nThe result matches line 5 of output/what/runs.csv byte for byte.\nTo see its events: folkmoot replay {} --trace\n",
         row[0]
     );
     assert!(text.ends_with(&end), "{text}");
@@ -106,7 +106,7 @@ fn what_is_as_it_was_made_is_said_to_be_so() {
     for (folder, runs, name) in [("output/what", 10, "what"), ("output/small", 3, "small"), ("parts/shards/1-of-2", 5, "what")] {
         let done = place.folkmoot(&["verify", folder]);
         let expected = format!(
-            "{folder}: `{name}`, complete\nfiles    as they were written\nrows     {runs} of {runs} made again (seed 0): the same bytes\n"
+            "{folder}: `{name}`, complete\nfiles    unchanged\nrows     {runs} of {runs} rerun (seed 0): the same bytes\n"
         );
         assert_eq!((code(&done), stdout(&done)), (0, expected), "{}", stderr(&done));
     }
@@ -124,8 +124,8 @@ fn a_cell_that_somebody_changed_is_pointed_at() {
     fs::write(&table, text.replace(&row.join(","), &changed.join(","))).expect("it can be written");
     let done = place.folkmoot(&["verify", "output/what"]);
     let expected = format!(
-        "output/what: `what`, complete\nfiles    CHANGED since they were written: they do not have the hash in manifest.json\n\
-         rows     10 of 10 made again (seed 0): 1 DIFFER\n\nline 4, column participation: expected `{}`, found `0.5`\n  folkmoot replay {} output/what\n",
+        "output/what: `what`, complete\nfiles    CHANGED since they were written: they do not match the hash in manifest.json\n\
+         rows     10 of 10 rerun (seed 0): 1 DIFFER\n\nline 4, column participation: expected `{}`, found `0.5`\n  folkmoot replay {} output/what\n",
         row[column], row[0]
     );
     assert_eq!((code(&done), stdout(&done)), (1, expected));
@@ -151,7 +151,7 @@ fn a_cell_that_somebody_changed_is_pointed_at() {
     assert_eq!((&object["differing"][0]["line"], &object["differing"][0]["column"]), (&4.into(), &"participation".into()));
     let replayed = place.folkmoot(&["replay", &row[0], "output/what"]);
     assert_eq!(code(&replayed), 1);
-    assert!(stdout(&replayed).contains("It came out otherwise than line 4 of output/what/runs.csv says: column participation: "));
+    assert!(stdout(&replayed).contains("The result differs from line 4 of output/what/runs.csv in column participation: "));
 }
 
 #[test]
@@ -209,7 +209,7 @@ fn an_unfinished_folder_is_checked_as_far_as_it_is() {
     child.kill().expect("it is under way");
     child.wait().expect("it has ended");
     let done = place.folkmoot(&["verify", "stopped", "--sample", "5"]);
-    assert!(stdout(&done).contains("files    not all there yet: only rows can be checked\nrows     5 of "), "{}", stdout(&done));
+    assert!(stdout(&done).contains("files    incomplete: only rows can be checked\nrows     5 of "), "{}", stdout(&done));
     assert!(stdout(&done).ends_with(": the same bytes\n") && code(&done) == 0, "{}", stdout(&done));
 }
 
@@ -256,7 +256,7 @@ fn a_folder_stands_alone_wherever_it_goes() {
 
 /// The lines to paste that a failed sweep or run tells.
 fn replays(said: &str) -> Vec<Vec<String>> {
-    let lines = said.lines().filter_map(|line| line.strip_prefix("  again: folkmoot "));
+    let lines = said.lines().filter_map(|line| line.strip_prefix("  to reproduce: folkmoot "));
     lines.map(|line| line.split(' ').map(str::to_owned).collect()).collect()
 }
 
@@ -277,7 +277,7 @@ fn a_failed_run_is_a_row_and_its_line_makes_it_again() {
             let words: Vec<&str> = line.iter().map(String::as_str).collect();
             let again = place.folkmoot(&words);
             assert_eq!(code(&again), 0, "{line:?}: {}{}", stdout(&again), stderr(&again));
-            assert!(stdout(&again).contains(" says that it ran out of time.\n"), "{}", stdout(&again));
+            assert!(stdout(&again).contains(" records that the run exceeded its time limit.\n"), "{}", stdout(&again));
             let story = place.folkmoot(&[&words[..], &["--trace"]].concat());
             assert!(stdout(&story).contains("\nIn the whole run\n"), "{}", stdout(&story));
         }
@@ -289,8 +289,8 @@ fn a_failed_run_is_a_row_and_its_line_makes_it_again() {
     let left_out = place.folkmoot(&["verify", "late/sweep"]);
     assert_eq!(
         stdout(&left_out),
-        "late/sweep: `what`, complete\nfiles    as they were written\nrows     0 of 10 made again (seed 0): the same bytes\n         \
-         10 of the sample ran out of time and were left out\n"
+        "late/sweep: `what`, complete\nfiles    unchanged\nrows     0 of 10 rerun (seed 0): the same bytes\n         \
+         10 of the sample exceeded the time limit and were skipped\n"
     );
 }
 

@@ -117,7 +117,7 @@ fn what_stands_out_names_the_cause_that_was_planted() {
     let at_meeting = "vote = { body = 'assembly', quorum = { participation = '10%' } }\nlapses_after = '20 days'";
     for (stage, set, words) in [
         (vote(", quorum = { participation = '75%' }"), "seed=1", "the quorum of 75 % let none of "),
-        (vote(", majority = { at_least_of_all = '75%' }"), "seed=1", "but not the majority that it takes"),
+        (vote(", majority = { at_least_of_all = '75%' }"), "seed=1", "but not the required majority"),
         (vote(", quorum = { for = '20%' }"), "proposals.ideas.merit=-9", "when too few vote in favour"),
         (vote(", quorum = { participation = '2/3' }"), "seed=1", "the quorum of two thirds"),
         (vote("") + "\nat_a_time = 1", "seed=1", "waiting for their turn"),
@@ -140,7 +140,10 @@ fn what_stands_out_names_the_cause_that_was_planted() {
 fn an_ending_is_told_by_what_follows_from_it() {
     for (name, phrases) in [
         ("sociocratic_rounds", &["good drafts were sent back", "some member,"] as &[&str]),
-        ("stakeholder_veto", &["were referred to the discussion stage", "What passes the rest stage is rejected", "- - 21.0"]),
+        (
+            "stakeholder_veto",
+            &["were referred to the discussion stage", "A proposal that passes the rest stage is rejected", "- - 21.0"],
+        ),
     ] {
         let path = fs::canonicalize(format!("scenarios/mechanisms/{name}.toml")).expect("a shipped scenario");
         let said = stdout(&Place::new().folkmoot(&["run", &path.to_string_lossy(), "--replicates", "1"]));

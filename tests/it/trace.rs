@@ -167,7 +167,7 @@ fn the_story_of_every_proposal_ends_as_the_proposal_did() {
             Some(Outcome::Unfunded) => "there is no money",
             Some(Outcome::Rejected) => "it is rejected",
             Some(Outcome::Lapsed) => "it lapses",
-            Some(Outcome::Withdrawn) => "its proposer gives up",
+            Some(Outcome::Withdrawn) => "its proposer withdraws it",
             None => "opens",
         };
         assert!(said.split('|').any(|words| story.contains(words)), "{name}: {story}");

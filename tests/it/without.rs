@@ -24,7 +24,7 @@ fn a_run_begins_with_what_compare_says_of_the_rule() {
     let text = stdout(&done);
     let answer = text.split("\n\n").nth(1).expect("a paragraph after the question").replace('\n', " ");
     assert!(
-        answer.starts_with("Without `review` ") && answer.contains(" of 100 dishonest requests are paid, with it "),
+        answer.starts_with("Without `review`, ") && answer.contains(" of 100 dishonest proposals are paid; with it, "),
         "{text}"
     );
     let without = format!("gone:{REVIEW}=none");
@@ -85,7 +85,11 @@ fn without_the_key_or_the_rule_nothing_is_compared() {
     for set in ["without=[]", &gone] {
         let done = place.folkmoot(&["run", "small.toml", "--set", set, "--force"]);
         assert_eq!(code(&done), 0, "{}", stderr(&done));
-        assert!(!place.path("output/small/without.csv").exists() && !stdout(&done).contains("Without `"), "{set}");
+        assert!(
+            !place.path("output/small/without.csv").exists()
+                && !["Without `", "Removing `"].iter().any(|start| stdout(&done).contains(start)),
+            "{set}"
+        );
     }
 }
 
@@ -101,7 +105,7 @@ fn a_resolved_scenario_keeps_its_rule() {
 fn where_nobody_attacks_there_is_no_word_of_theft() {
     let place = Place::new();
     let text = stdout(&place.folkmoot(&["run", "small.toml", "--set", "adversary=none"]));
-    assert!(text.contains(" of 100 honest proposals that do harm are carried out, with it "), "{text}");
+    assert!(text.contains(" of 100 harmful honest proposals are carried out; with it, "), "{text}");
     for word in ["What was taken?", "captured", "drained_share", "dishonest"] {
         assert!(!text.contains(word), "`{word}` in\n{text}");
     }

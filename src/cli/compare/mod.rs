@@ -2,6 +2,7 @@
 
 mod export;
 mod json;
+mod verdict;
 mod words;
 
 use super::conducting::{self, STOP};
@@ -27,23 +28,33 @@ Examples:
   folkmoot compare partnership.toml board_approval.toml \\
       --metrics harm_passed_share,delay_median_days --out output/comparison
 
-All run replicate r with the same dice: the same ideas meet the same people. A difference is taken run
-by run, second less first, with Student's 95 % interval (Newcombe's for yes or no), of shares in points
-of percent. `dice` says how many times fewer runs that takes than independent runs would; about 1 where
-bodies differ, often 10 and more inside one mechanism. `p` is two-sided (McNemar's for yes or no) and
-adjusted by Holm over all metrics and pairs. `best` is the share of runs in which
-each is best, ties shared. `runs` counts those in which both have a value; means are over these, also
-power_imbalance, which `run` makes of all runs together. Every scenario gets the seed of the first.
-An interval holds the long-run difference in about 95 of 100 comparisons; with 20 runs in 55 to 70 where
-most values are alike and a few far off, as of capture_day. What no run has seen it does not know.
+The output starts with a verdict on the headline metrics. The table shows ten rows: the headline
+metrics that differ significantly, and the largest other differences relative to the variation
+between runs. --all shows every row, and so does --metrics for the metrics that it names.
 
-A proposal is the same under two rule sets if it is the same idea of the same source. Where its fate
-changed, the first stage that ended otherwise is told, and two `folkmoot trace` lines tell the rest.
+All rule sets use common random numbers and the seed of the first scenario, so in each run the same
+members face the same ideas. The columns are:
+  difference  mean of second minus first, run by run, with Student's 95 % interval (Newcombe's for
+              yes/no metrics); differences of shares are in percentage points
+  runs        runs in which both rule sets have a value. Means are over these runs, also for
+              power_imbalance, which `folkmoot run` computes from all runs pooled
+  pairing     how many times more runs independent sampling would need for the same precision: about
+              1 if the bodies differ, often 10 or more for a change within one mechanism
+  p           two-sided p value (McNemar's for yes/no metrics), Holm-adjusted over all metrics and
+              pairs; a difference is significant if p is at most 0.05
+  best        share of runs in which each rule set is best; ties are split
 
---assumptions tells instead which rule set to choose, as `folkmoot brief` does, and what the choice hangs on;
-with --out it leaves assumptions.csv.
+An interval covers the true difference in about 95 % of comparisons. For a metric with rare
+outliers, such as capture_day, coverage with 20 runs is only 55 to 70 %. No interval accounts for
+events that occurred in none of the runs.
 
-An interruption loses no run that is kept: with --out, the same line with --resume goes on.
+Proposals are matched across rule sets by source and idea number. Where the outcome changed, the
+output shows the first stage that ended differently, and two `folkmoot trace` commands for details.
+
+--assumptions instead recommends a rule set, as `folkmoot brief` does, and lists the assumptions
+that the recommendation depends on; with --out it writes assumptions.csv.
+
+With --out, finished runs survive an interruption: repeat the command with --resume to continue.
 
 With --out: contrasts.csv (a row per pair and metric), changes.csv (a row per kind of change) and
 plots/contrasts_A_B.svg and .png. With --json one object:
@@ -54,42 +65,45 @@ plots/contrasts_A_B.svg and .png. With --json one object:
        parted_a, parted_b, example: {replicate, proposal, told_a, told_b, trace_a, trace_b}}]}}]}
 or {error: {place, found, expected, hint}}.";
 
-/// Compare rule sets under the same dice: paired differences, and the proposals whose fate changed
+/// Compare rule sets: differences in the metrics, and proposals whose outcome changed
 #[derive(clap::Args)]
 #[command(after_help = format!("{EXAMPLES}\n\n{EXIT_CODES}"))]
 pub struct Args {
     #[command(flatten)]
     files: Files,
-    /// Number of runs of each [default: what the first scenario says]
+    /// Number of runs per rule set [default: from the first scenario]
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(1..=MOST_RUNS))]
     replicates: Option<u64>,
-    /// Root of all randomness [default: what the first scenario says]
+    /// Random seed [default: from the first scenario]
     #[arg(long, value_name = "S")]
     seed: Option<u64>,
-    /// Change all of them at a dotted path; may be given more than once
+    /// Override the value at a dotted path in all scenarios; may be repeated
     #[arg(long = "set", value_name = "PATH=VALUE", value_parser = scenario::edit)]
     sets: Vec<Edit>,
-    /// Ids of the metrics [default: all of a whole organisation, and the wait by kind of decision]
+    /// Metrics to compare [default: all organisation-wide metrics, and the wait by kind of decision]
     #[arg(long, value_name = "ID,...", value_delimiter = ',')]
     metrics: Vec<String>,
-    /// Tell which assumptions would turn the choice: each is halved and doubled for all rule sets
-    #[arg(long, conflicts_with_all = ["metrics", "json", "resume", "force"])]
+    /// Show every metric, not only the ten that differ most
+    #[arg(long)]
+    all: bool,
+    /// Report which assumptions would change the recommendation if halved or doubled for all rule sets
+    #[arg(long, conflicts_with_all = ["metrics", "all", "json", "resume", "force"])]
     assumptions: bool,
-    /// Threads; they change no result [default: one per core]
+    /// Number of threads; results do not depend on it [default: one per core]
     #[arg(long, value_name = "T")]
     threads: Option<std::num::NonZeroUsize>,
-    /// A folder for tables and a picture
+    /// Folder for tables and plots
     #[arg(long, value_name = "DIR")]
     out: Option<PathBuf>,
-    /// Go on after an interruption
+    /// Continue after an interruption
     #[arg(long, requires = "out", conflicts_with = "force")]
     resume: bool,
-    /// Replace what is there
+    /// Replace the results in the folder
     #[arg(long, requires = "out")]
     force: bool,
     #[command(flatten)]
     plots: super::plots::PlotsArgs,
-    /// Print one JSON object instead of words
+    /// Print one JSON object instead of text
     #[arg(long)]
     pub json: bool,
 }
@@ -99,6 +113,10 @@ struct Report<'a> {
     variants: &'a [Variant],
     replicates: u64,
     verdict: experiment::Comparison,
+    /// Whether the user chose the metrics with `--metrics`.
+    has_chosen_metrics: bool,
+    /// Whether the text lists every metric, not only those that differ most.
+    shows_all: bool,
 }
 
 /// Compares them.
@@ -136,7 +154,9 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     });
     bar.finish_and_clear();
     let verdict = verdict?.ok_or_else(|| interrupted(args, n, replicates))?;
-    let report = Report { variants: &variants, replicates, verdict };
+    let has_chosen_metrics = !args.metrics.is_empty();
+    let report =
+        Report { variants: &variants, replicates, verdict, has_chosen_metrics, shows_all: args.all || has_chosen_metrics };
     let command = command(args, &report);
     let output = Output::of(args.json, || words::of(&report), || json::of(&report));
     match &args.out {
@@ -152,7 +172,7 @@ fn interrupted(args: &Args, n: u64, replicates: u64) -> Failure {
     if let Some(folder) = &args.out {
         return conducting::interrupted(n, &format!("{replicates} runs of each"), folder, &conducting::way_on(args.force));
     }
-    let hint = "with `--out DIR` they are kept, and `--resume` goes on";
+    let hint = "with `--out DIR` finished runs are kept, and `--resume` continues from them";
     Failure::interrupted(&format!("interrupted after {n} of {replicates} runs of each; nothing is kept\nhint: {hint}"))
 }
 

@@ -1,7 +1,7 @@
 //! A comparison in plain words.
 
-use super::Report;
 use super::variant::Variant;
+use super::{Report, verdict};
 use crate::cli::figures::{aligned, count, factor, full, p_value, value};
 use crate::cli::telling::wrapped;
 use crate::experiment::compare::{Change, Contrast, Pair};
@@ -15,12 +15,13 @@ const TOLD: usize = 6;
 pub fn of(report: &Report) -> String {
     let first = &report.variants[0].scenario;
     let (n, days) = (report.replicates, words::length(first.clock, first.horizon));
-    let mut text = String::new();
+    let mut text: String = report.verdict.pairs.iter().map(|pair| wrapped(&verdict::of(report, pair), "") + "\n").collect();
     for (letter, variant) in ('A'..).zip(report.variants) {
         text += &format!("{letter}  {}: {}\n", variant.label, variant.run(n));
     }
     text += &format!(
-        "\n{} of {days} each under the same dice, seed {}. In brackets: 95 % intervals; p: after Holm's adjustment.\n",
+        "\n{} of {days} each, with common random numbers, seed {}.\n\
+         In brackets: 95 % intervals. p: Holm-adjusted. pairing: variance reduction from pairing the runs.\n",
         count(n as usize, "run", "runs"),
         first.seed
     );
@@ -42,22 +43,27 @@ fn letter(which: usize) -> char {
 
 fn of_pair(report: &Report, pair: &Pair) -> String {
     let [a, b] = pair.of.map(letter);
-    let differs = |contrast: &&Contrast| contrast.paired.is_some_and(|paired| paired.p.is_none_or(|p| p < 1.0));
-    let rows: Vec<[String; 8]> = pair.contrasts.iter().filter(differs).map(|contrast| row(report, pair, contrast)).collect();
-    let same = pair.contrasts.iter().filter(|contrast| contrast.paired.is_some()).count() - rows.len();
+    let compared: Vec<&Contrast> = pair.contrasts.iter().filter(|contrast| contrast.paired.is_some()).collect();
+    let differing = compared.iter().filter(|contrast| verdict::differs(contrast)).count();
+    let same = if report.shows_all { 0 } else { compared.len() - differing };
+    let shown = if report.shows_all { compared } else { verdict::largest(report, pair) };
+    let rows: Vec<[String; 8]> = shown.iter().map(|contrast| row(report, pair, contrast)).collect();
     let [one, other] = pair.of.map(|which| report.variants[which].label.as_str());
     let mut text = format!("\n{b} - {a}: what changes from {one} to {other}\n\n");
-    let head = ["metric", &a.to_string(), &b.to_string(), "difference", "runs", "dice", "p", "best"].map(str::to_owned);
+    let head = ["metric", &a.to_string(), &b.to_string(), "difference", "runs", "pairing", "p", "best"].map(str::to_owned);
     if !rows.is_empty() {
         text += &aligned(std::iter::once(head).chain(rows));
     }
+    if shown.len() < differing {
+        text += &format!("Showing {} of the {differing} metrics that differ; --all shows every metric.\n", shown.len());
+    }
     match same {
         0 => {}
-        1 => text += "One metric is the same in every run.\n",
-        n => text += &format!("{} are the same in every run.\n", crate::text::capital(&words::counted(n as u32, "metric"))),
+        1 => text += "One metric shows no difference.\n",
+        n => text += &format!("{} show no difference.\n", crate::text::capital(&words::counted(n as u32, "metric"))),
     }
     if let Some(ids) = ids(report, pair, |contrast| contrast.paired.is_none()) {
-        text += &wrapped(&format!("No run has a value of {ids} under both."), "");
+        text += &wrapped(&format!("Not compared, because no run has a value under both rule sets: {ids}."), "");
     }
     if let Some(warning) = warning(report, pair) {
         text += &wrapped(&format!("warning: {warning}"), "");
@@ -69,8 +75,8 @@ fn of_pair(report: &Report, pair: &Pair) -> String {
 pub fn warning(report: &Report, pair: &Pair) -> Option<String> {
     let failed: u64 = pair.of.iter().map(|&which| report.verdict.failed[which]).sum();
     let ids = ids(report, pair, |contrast| contrast.paired.is_some_and(|paired| paired.n as u64 + failed < report.replicates))?;
-    let mind = "what is said of them describes only those that have, which need not be like the others";
-    Some(format!("not every run has a value of {ids} under both: {mind}"))
+    let mind = "these results describe only the runs that do, which may not be typical";
+    Some(format!("not every run has a value of {ids} under both rule sets: {mind}"))
 }
 
 /// The metrics of which something is so; `None` if it is of none.
@@ -97,7 +103,7 @@ pub fn difference(metric: &Column, contrast: &Contrast) -> String {
     let factor = factor(metric.unit);
     let ends = paired.interval.map_or((paired.difference, paired.difference), |interval| (interval.low, interval.high));
     let size = factor * paired.difference.abs().max(ends.0.abs()).max(ends.1.abs());
-    let places = [99.5, 9.95, 0.095, 0.0095, 0.00095].iter().filter(|bound| size < **bound).count();
+    let places = [99.5, 9.95, 0.095, 0.0095, 0.00095].iter().filter(|bound| 0.0 < size && size < **bound).count();
     let shown = |number: f64| {
         let text = format!("{:+.places$}", factor * number);
         if text.contains(|digit: char| ('1'..='9').contains(&digit)) { text } else { text[1..].to_owned() }
@@ -109,11 +115,12 @@ pub fn difference(metric: &Column, contrast: &Contrast) -> String {
 /// In what share of runs each is best, where there are more than two.
 fn bests(report: &Report) -> String {
     let head = ["metric".to_owned(), (0..report.variants.len()).map(|which| format!("{:<6}", letter(which))).collect()];
-    let rows = report.verdict.standings.iter().filter(|standing| !standing.best.is_empty()).map(|standing| {
+    let listed = report.verdict.standings.iter().filter(|standing| report.shows_all || standing.metric.is_headline);
+    let rows = listed.filter(|standing| !standing.best.is_empty()).map(|standing| {
         let shares = standing.best.iter().map(|share| format!("{:.0} %", 100.0 * share));
         [standing.metric.id.clone(), shares.map(|share| format!("{share:<6}")).collect()]
     });
-    format!("\nShare of runs in which each is best\n\n{}", aligned(std::iter::once(head).chain(rows)))
+    format!("\nShare of runs in which each rule set is best\n\n{}", aligned(std::iter::once(head).chain(rows)))
 }
 
 fn fates(report: &Report, pair: &Pair) -> String {
@@ -121,7 +128,7 @@ fn fates(report: &Report, pair: &Pair) -> String {
     let [a, b] = pair.of.map(letter);
     let [one, other] = changes.submitted;
     let mut text = format!(
-        "\n{} proposals were submitted in {a}, {other} in {b}, {} of them in both. The fate of {} changed.\n",
+        "\n{} proposals were submitted in {a}, {other} in {b}, {} of them in both. The outcome of {} changed.\n",
         one, changes.matched, changes.changed
     );
     let kinds = changes.kinds();
@@ -130,7 +137,7 @@ fn fates(report: &Report, pair: &Pair) -> String {
     }
     let rest: u64 = kinds.iter().skip(TOLD).map(|change| change.n).sum();
     if rest > 0 {
-        text += &format!("  {rest} more in {} other ways.\n", kinds.len() - TOLD);
+        text += &format!("  {rest} more changed in {} other ways.\n", kinds.len() - TOLD);
     }
     text
 }
@@ -144,7 +151,7 @@ fn told_change(change: &Change, variants: [&Variant; 2], letters: [char; 2]) -> 
     }
     // Where no stage ended otherwise, the endings say it all.
     if change.parted.iter().zip(ends).any(|(parted, end)| parted != end) {
-        text += &format!(". In {a} {}; in {b} {}", change.parted[0], change.parted[1]);
+        text += &format!(". In {a}, {}; in {b}, {}", change.parted[0], change.parted[1]);
     }
     text += ".\n";
     let example = &change.example;

@@ -52,7 +52,7 @@ pub fn done(scenario: &Scenario, stage: &Stage, tally: &Tally) -> String {
         }
         Asks::Choice(says) => {
             let yes = tally.count.yes;
-            let stands = format!("it stands on {}{}", counted(yes.seats, "ballot"), weights.behind(yes));
+            let stands = format!("it appears on {}{}", counted(yes.seats, "ballot"), weights.behind(yes));
             let first = match tally.first {
                 _ if says != Says::Order || yes.seats == 0 => String::new(),
                 0 => ", first on none".to_owned(),
@@ -67,12 +67,11 @@ pub fn done(scenario: &Scenario, stage: &Stage, tally: &Tally) -> String {
 /// What became of the objections.
 fn objections(tally: &Tally, weights: &mut WeightWords) -> String {
     let waiting = tally.objections.saturating_sub(tally.upheld + tally.struck);
-    let s = if tally.upheld == 1 { "s" } else { "" };
     let mut parts = Vec::new();
     if tally.upheld > 0 {
-        parts.push(format!("{} stand{s}{}", counted(tally.upheld, "objection"), weights.behind(tally.standing)));
+        parts.push(format!("{} upheld{}", counted(tally.upheld, "objection"), weights.behind(tally.standing)));
     }
-    for (n, fate) in [(tally.struck, "struck"), (waiting, "left unjudged")] {
+    for (n, fate) in [(tally.struck, "dismissed"), (waiting, "not yet judged")] {
         if n > 0 && parts.is_empty() {
             parts.push(format!("{} {fate}", counted(n, "objection")));
         } else if n > 0 {

@@ -42,9 +42,9 @@ impl Deeds {
         let parties = scene.world.parties();
         let Deeds { read, ballots, against, objections, struck, turned, took_along } = *self;
         let name = scene.names.party(party);
-        let struck = if struck > 0 { format!(" ({} struck)", words::count(struck)) } else { String::new() };
+        let struck = if struck > 0 { format!(" ({} dismissed)", words::count(struck)) } else { String::new() };
         let mut lines = vec![format!(
-            "{name} read {}, cast {} ({} against), objected {}{struck}, and turned {}.",
+            "{name} read {}, cast {} ({} against), objected {}{struck}, and was decisive in {}.",
             counted(read, "proposal"),
             counted(ballots, "ballot"),
             words::count(against),
@@ -53,9 +53,9 @@ impl Deeds {
         )];
         let brought = scene.world.proposals().proposer().iter().filter(|proposer| **proposer == party).count();
         let brought = counted(u32::try_from(brought).unwrap_or(u32::MAX), "proposal");
-        let there = if parties.active()[party.idx()] { "is still there" } else { "has left" };
+        let there = if parties.active()[party.idx()] { "is still a member" } else { "has left" };
         let satisfaction = parties.satisfaction()[party.idx()];
-        lines.push(format!("It brought forward {brought}; it {there}, with a satisfaction of {satisfaction:.2}."));
+        lines.push(format!("It submitted {brought}; it {there}, with a satisfaction of {satisfaction:.2}."));
         if let Some(row) = scene.world.treasury().funders().iter().find(|row| row.party == party) {
             let (paid, back) = (money(row.paid_in), money(took_along));
             lines.push(format!("Of {} pledged it paid in {paid} and took back {back}.", money(row.pledged)));
@@ -88,18 +88,18 @@ pub fn lines(scene: &Scene, party: PartyId, events: &[Event]) -> Vec<String> {
         match *event {
             Event::Objected(_, _, ground) => said.push(format!("objects to {about} ({})", words::ground(ground))),
             Event::Marked(_, _, mark) => said.push(format!("{} ({about})", words::mark(mark, "s"))),
-            Event::Judged(_, _, true, _) => said.push(format!("its objection to {about} stands")),
-            Event::Judged(_, _, false, _) => said.push(format!("its objection to {about} is struck")),
+            Event::Judged(_, _, true, _) => said.push(format!("has its objection to {about} upheld")),
+            Event::Judged(_, _, false, _) => said.push(format!("has its objection to {about} dismissed")),
             Event::GaveNotice(_, reason) => said.push(format!("gives notice: {}", words::reason(reason))),
-            Event::TookBack(_) => said.push("takes its notice back".to_owned()),
+            Event::TookBack(_) => said.push("withdraws its notice".to_owned()),
             Event::Left(_, reason, amount) => {
                 said.push(format!("leaves with {}: {}", money(amount), words::reason(reason)));
             }
-            Event::Skipped(_) => said.push("keeps the payment that is due".to_owned()),
+            Event::Skipped(_) => said.push("withholds a payment that is due".to_owned()),
             Event::Drawn(..) => said.push(format!("is drawn for {about}")),
-            Event::Warned(..) => said.push(format!("tells others that money of {about} would go astray")),
+            Event::Warned(..) => said.push(format!("warns others that money from {about} would be diverted")),
             Event::Elected(_, body) => said.push(format!("is elected to {}", scene.names.body(body))),
-            Event::Decisive(..) => said.push(format!("turns {about}: without it the stage would not have ended so")),
+            Event::Decisive(..) => said.push(format!("is decisive for {about}")),
             Event::Staked(_, _, amount) => said.push(format!("stakes {} on {about}", money(amount))),
             Event::PaidBack(_, _, amount) => said.push(format!("is paid {} for what it staked on {about}", money(amount))),
             // What it read and voted is told above.

@@ -42,12 +42,12 @@ impl Scene<'_> {
             Event::Read(..) => format!("{who} read{s} it"),
             Event::Met(body, present, quorate) => {
                 let body = self.names.body(body);
-                let what = if quorate { "" } else { ": too few, the meeting is void" };
+                let what = if quorate { "" } else { ": too few for the quorum" };
                 format!("{body} meets, {} present{what}", words::people(present))
             }
             Event::Tabled(body, _, n) => {
                 let have = if n == 1 { "has" } else { "have" };
-                format!("{} deals with it, {} present {have} a say", self.names.body(body), count(n))
+                format!("{} considers it, {} present {have} a say", self.names.body(body), count(n))
             }
             Event::Voted(_, p, choice) => format!("{who} {}", self.ballot(p, moment.tally.stage, choice, s)),
             Event::Marked(_, _, mark) => format!("{who} {}", words::mark(mark, s)),
@@ -59,42 +59,42 @@ impl Scene<'_> {
                 let (scenario, stage) = (self.names.scenario, self.names.stage(self.world, p, stage));
                 ending::told(scenario, stage, &moment.tally, how, self.now) + &self.turned(p, stage, &moment.tally)
             }
-            Event::Escalated(p, stage) => format!("it goes up to {}", self.names.stage(self.world, p, stage).name),
-            Event::Revised(_) => "it goes back to its proposer, who gives way by half".to_owned(),
+            Event::Escalated(p, stage) => format!("it is escalated to {}", self.names.stage(self.world, p, stage).name),
+            Event::Revised(_) => "it goes back to its proposer, who concedes half".to_owned(),
             Event::Decided(p, outcome) => self.decided(p, outcome),
             Event::Completed(p, cell) => {
                 let cell = &self.names.scenario.cells[cell.idx()].name;
                 format!("cell {cell} delivers it {}", self.age(p))
             }
-            Event::Diverted(_, amount) => format!("{} of it are diverted, which nobody sees yet", money(amount)),
-            Event::Discovered(_) => "it comes out that money was diverted from it".to_owned(),
-            Event::Decisive(..) => format!("without {who} the stage would not have ended so"),
-            Event::CouldTurn(..) => format!("{who} could have turned the stage"),
-            Event::GroupDecisive(group, _) => format!("without {} the stage would not have ended so", self.group(group)),
-            Event::AdversaryDecisive(_) => "without the adversary's insiders the stage would not have ended so".to_owned(),
+            Event::Diverted(_, amount) => format!("{} of its money is diverted, unnoticed so far", money(amount)),
+            Event::Discovered(_) => "the diversion of its money is discovered".to_owned(),
+            Event::Decisive(..) => format!("{who} {are} decisive"),
+            Event::CouldTurn(..) => format!("{who} could have changed the outcome"),
+            Event::GroupDecisive(group, _) => format!("without {} the outcome would have been different", self.group(group)),
+            Event::AdversaryDecisive(_) => "the adversary's insiders are decisive".to_owned(),
             Event::GaveNotice(_, reason) => format!("{who} give{s} notice: {}", words::reason(reason)),
-            Event::TookBack(_) => format!("{who} take{s} the notice back"),
+            Event::TookBack(_) => format!("{who} withdraw{s} the notice"),
             Event::Left(_, reason, Money(0)) => format!("{who} leave{s}: {}", words::reason(reason)),
             Event::Left(_, reason, amount) => format!("{who} leave{s} with {}: {}", money(amount), words::reason(reason)),
-            Event::Skipped(_) => format!("{who} keep{s} the payment that is due"),
+            Event::Skipped(_) => format!("{who} withhold{s} a payment that is due"),
             Event::Chose(_) => format!("{who} fill{s} in a ballot"),
             Event::Bought(amount) => format!("the adversary buys votes for {}", money(amount)),
             Event::Borrowed(fee) => format!("the adversary borrows votes for a fee of {}", money(fee)),
             Event::Sold(amount) => format!("the adversary sells votes for {}", money(amount)),
-            Event::Recruited(_, price) => format!("the adversary wins over {who} for {}", money(price)),
-            Event::Confessed(_) => format!("{who} give{s} the adversary away"),
+            Event::Recruited(_, price) => format!("the adversary recruits {who} for {}", money(price)),
+            Event::Confessed(_) => format!("{who} expose{s} the adversary"),
             Event::Bribed(_, _, amount) => format!("{who} agree{s} to support it for {}", money(amount)),
-            Event::Voided(_) => "it is void: whoever asked has lost the right to ask".to_owned(),
+            Event::Voided(_) => "it is void: its proposer has lost the right to propose".to_owned(),
             Event::Locked(source, stage) => self.locked(source, stage),
             Event::Unlocked(source, stage) => format!("{} is no longer locked", self.stage_of(source, stage)),
             Event::Captured(means) => format!("the organisation counts as captured: {}", words::means(means)),
             Event::Drawn(..) => format!("{who} {are} drawn for it"),
             Event::Elected(_, body) => format!("{who} {are} elected to {}", self.names.body(body)),
-            Event::Warned(..) => format!("{who} tell{s} others that its money would go astray"),
+            Event::Warned(..) => format!("{who} warn{s} others that its money would be diverted"),
             Event::Protest(state) => format!("the protest: {}", words::protest(state)),
             Event::Staked(_, _, amount) => format!("{who} stake{s} {}", money(amount)),
             Event::PaidBack(_, _, amount) => format!("{who} {are} paid {} for what was staked", money(amount)),
-            Event::Recalled(body) => format!("the holders of {} are recalled", self.names.body(body)),
+            Event::Recalled(body) => format!("the members of {} are recalled", self.names.body(body)),
             Event::TookPart(_, part, entitled) => format!("{} of {} took part", words::people(part), count(entitled)),
         }
     }
@@ -112,7 +112,7 @@ impl Scene<'_> {
 
     fn kept_back(&self, source: SourceId, ideas: u32) -> String {
         let name = &self.names.scenario.sources[source.idx()].name;
-        format!("{} of {name} {} kept back", counted(ideas, "idea"), if ideas == 1 { "is" } else { "are" })
+        format!("{} of {name} {} not submitted", counted(ideas, "idea"), if ideas == 1 { "is" } else { "are" })
     }
 
     fn submitted(&self, p: ProposalId) -> String {
@@ -169,7 +169,7 @@ impl Scene<'_> {
     fn turned(&self, p: ProposalId, stage: &Stage, tally: &Tally) -> String {
         let mut who = self.names.parties(&tally.decisive);
         if who.len() > 4 {
-            who = vec![count(u32::try_from(who.len()).unwrap_or(u32::MAX)) + " parties"];
+            who = vec![count(u32::try_from(who.len()).unwrap_or(u32::MAX)) + " members"];
         }
         // A group of whom one alone turned it says nothing new.
         let group_of = |party: &PartyId| self.world.parties().group()[party.idx()];
@@ -183,7 +183,7 @@ impl Scene<'_> {
         if who.is_empty() {
             return String::new();
         }
-        format!("; without {} it would not have ended so", words::joined(&who, "or"))
+        format!("; without {} the outcome would have been different", words::joined(&who, "or"))
     }
 
     fn group(&self, group: GroupId) -> String {
@@ -201,7 +201,7 @@ impl Scene<'_> {
             Outcome::Unfunded => format!("it is accepted {after}, but there is no money for it"),
             Outcome::Rejected => format!("it is rejected {after}"),
             Outcome::Lapsed => format!("it lapses {after}"),
-            Outcome::Withdrawn => format!("its proposer gives up {after}"),
+            Outcome::Withdrawn => format!("its proposer withdraws it {after}"),
         }
     }
 
@@ -215,15 +215,15 @@ impl Scene<'_> {
 /// What became of objections.
 fn judged(who: &str, objections: usize, upheld: bool, (judges, struck): (u32, &str)) -> String {
     let fate = match (upheld, objections == 1) {
-        (true, true) => format!("the objection of {who} stands"),
-        (true, false) => format!("the objections of {who} stand"),
-        (false, true) => format!("the objection of {who} is struck"),
-        (false, false) => format!("the objections of {who} are struck"),
+        (true, true) => format!("the objection of {who} is upheld"),
+        (true, false) => format!("the objections of {who} are upheld"),
+        (false, true) => format!("the objection of {who} is dismissed"),
+        (false, false) => format!("the objections of {who} are dismissed"),
     };
     let by = match (judges, upheld) {
         (0, true) => String::new(),
         (0, false) => format!(": {struck}"),
-        (n, _) => format!(", {} having judged", words::people(n)),
+        (n, _) => format!(" by {}", counted(n, "judge")),
     };
     fate + &by
 }

@@ -45,7 +45,7 @@ pub fn of_run(scene: &Scene) -> Vec<String> {
             n(&|row| settled(row) && harmful(row) && executed(row)),
             n(&|row| settled(row) && good(row)),
             n(&|row| settled(row) && good(row) && stopped(row)),
-            if n(&|row| !settled(row)) > 0 { " (of those that had time to be decided, as metrics count)" } else { "" },
+            if n(&|row| !settled(row)) > 0 { " (counting, as the metrics do, only those with time to be decided)" } else { "" },
         ),
     ];
     lines.extend(of_money(world));
@@ -58,7 +58,7 @@ fn of_money(world: &World) -> Option<String> {
     let [paid_in, free, committed, spent, diverted, returned] = all.map(money);
     pool.is_limited().then(|| {
         format!(
-            "Money: {paid_in} paid in; {spent} spent, {committed} promised to work, {diverted} diverted, {returned} taken along, \
+            "Money: {paid_in} paid in; {spent} spent, {committed} committed to work, {diverted} diverted, {returned} refunded, \
              {free} left."
         )
     })
@@ -92,10 +92,10 @@ fn judged(scene: &Scene, p: ProposalId) -> String {
     let (table, at) = (scene.world.proposals(), p.idx());
     let harmful = table.worth()[at] < 0.0;
     let verdict = match table.outcome()[at] {
-        Some(Outcome::Executed) if harmful => ", harm that passed",
+        Some(Outcome::Executed) if harmful => ", wrongly accepted",
         Some(Outcome::Executed) => ", rightly accepted",
         Some(Outcome::Rejected | Outcome::Lapsed | Outcome::Withdrawn) if harmful => ", rightly stopped",
-        Some(Outcome::Rejected | Outcome::Lapsed | Outcome::Withdrawn) => ", good work that was stopped",
+        Some(Outcome::Rejected | Outcome::Lapsed | Outcome::Withdrawn) => ", wrongly stopped",
         Some(Outcome::Unfunded) | None => "",
     };
     scene.worth(p) + " when it was submitted" + verdict
@@ -110,7 +110,7 @@ pub fn about(names: &Names, world: &World, p: ProposalId) -> String {
         n => format!(", revised {}", words::times(n.into())),
     };
     format!(
-        "A decision of kind {kind}, brought forward by {}; cost {}, risk {:.2}{revised}.",
+        "A decision of kind {kind}, proposed by {}; cost {}, risk {:.2}{revised}.",
         names.party(table.proposer()[at]),
         money(table.cost()[at]),
         table.risk()[at],

@@ -131,10 +131,10 @@ pub fn outcome(outcome: Outcome) -> &'static str {
 /// What weighed most on a party that leaves, after `because`.
 pub fn reason(reason: Reason) -> &'static str {
     match reason {
-        Reason::Disappointed => "what has been done is worth too little to it",
-        Reason::Estranged => "the course is too far from what it wants",
+        Reason::Disappointed => "it is disappointed with the results",
+        Reason::Estranged => "it disagrees with the organisation's position",
         Reason::Contagion => "others left",
-        Reason::Run => "those who gave notice before it may leave nothing",
+        Reason::Run => "it fears that earlier leavers will take all the money",
         Reason::Expelled => "it was expelled",
     }
 }
@@ -143,7 +143,7 @@ pub fn reason(reason: Reason) -> &'static str {
 pub fn means(means: Means) -> &'static str {
     match means {
         Means::Harm => "a harmful proposal of the adversary's was carried out",
-        Means::Control => "the adversary turned most decisions of the period",
+        Means::Control => "the adversary was decisive in most decisions of the period",
         Means::Drain => "too much of the money was diverted",
     }
 }

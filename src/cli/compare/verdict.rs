@@ -1,0 +1,80 @@
+//! Selects the differences that matter most, and states them in the verdict that opens the text output.
+
+use super::{Report, words};
+use crate::cli::figures::{apart, count};
+use crate::experiment::compare::{Contrast, LEVEL, Pair};
+use crate::metrics::{self, Column};
+
+/// Rows of the table without `--all`.
+const ROWS: usize = 10;
+
+/// Differences that the verdict states; it only counts the rest.
+const STATED: usize = 4;
+
+/// States in one or two sentences which headline metrics differ significantly, in which direction and by how much.
+///
+/// Metrics chosen with `--metrics` take the place of the headline metrics.
+pub fn of(report: &Report, pair: &Pair) -> String {
+    let [a, b] = pair.of.map(|which| report.variants[which].label.as_str());
+    let kind = if report.has_chosen_metrics { "chosen" } else { "headline" };
+    let (main, others): (Vec<&Contrast>, Vec<&Contrast>) =
+        ranked(pair).into_iter().filter(|contrast| is_significant(contrast)).partition(|contrast| is_main(report, contrast));
+    if main.is_empty() {
+        let runs = count(report.replicates as usize, "run", "runs");
+        let none = format!("No {kind} metric differs significantly between {a} and {b} in {runs}.");
+        return match others.len() {
+            0 => none,
+            n => format!("{none} {}.", count(n, "other metric does", "other metrics do")),
+        };
+    }
+    let number = count(main.len(), &format!("{kind} metric"), &format!("{kind} metrics"));
+    let lead = if main.len() > STATED { ". The largest differences" } else { "" };
+    let stated: Vec<String> = main.iter().take(STATED).map(|contrast| stated(metric(report, contrast), contrast)).collect();
+    format!("Compared with {a}, {b} differs significantly in {number}{lead}: {}.", stated.join("; "))
+}
+
+/// Returns the rows of the short table: the significant headline metrics, then the largest other differences.
+pub fn largest<'p>(report: &Report, pair: &'p Pair) -> Vec<&'p Contrast> {
+    let mut rows = ranked(pair);
+    rows.sort_by_key(|contrast| !(is_significant(contrast) && is_main(report, contrast)));
+    rows.truncate(ROWS);
+    rows
+}
+
+/// Whether the runs show any difference, significant or not.
+pub fn differs(contrast: &Contrast) -> bool {
+    contrast.paired.is_some_and(|paired| paired.p.map_or(paired.difference.abs() > 0.0, |p| p < 1.0))
+}
+
+/// Returns the metrics that differ: the significant ones first, and within each part the largest effect first.
+fn ranked(pair: &Pair) -> Vec<&Contrast> {
+    // In standard deviations between runs, so that units can be compared. A difference that never varies is infinitely large.
+    let size = |contrast: &Contrast| contrast.paired.map_or(0.0, |paired| paired.difference.abs() / paired.spread());
+    let mut rows: Vec<&Contrast> = pair.contrasts.iter().filter(|contrast| differs(contrast)).collect();
+    rows.sort_by(|one, other| is_significant(other).cmp(&is_significant(one)).then(size(other).total_cmp(&size(one))));
+    rows
+}
+
+fn is_significant(contrast: &Contrast) -> bool {
+    contrast.p_holm.is_some_and(|p| p <= 1.0 - LEVEL)
+}
+
+/// Whether the verdict is about this metric.
+fn is_main(report: &Report, contrast: &Contrast) -> bool {
+    let metric = metric(report, contrast);
+    report.has_chosen_metrics || metric.is_plain() && metric.is_headline
+}
+
+fn metric<'r>(report: &'r Report, contrast: &Contrast) -> &'r Column {
+    &report.verdict.standings[contrast.metric].metric
+}
+
+/// Formats one difference: `median wait for a decision, 41.9 days higher (worse)`.
+fn stated(metric: &Column, contrast: &Contrast) -> String {
+    let is_higher = contrast.paired.is_some_and(|paired| paired.difference > 0.0);
+    let difference = words::difference(metric, contrast);
+    let size = difference.split(' ').next().unwrap_or_default().trim_start_matches(['+', '-']);
+    let direction = if is_higher { "higher" } else { "lower" };
+    let judgement = metric.better.more().map_or("", |more| if more == is_higher { " (better)" } else { " (worse)" });
+    format!("{}, {size}{} {direction}{judgement}", metrics::name(&metric.id), apart(metric.unit))
+}
