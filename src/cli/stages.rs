@@ -75,7 +75,7 @@ pub fn stands_out(scenario: &Scenario, stages: &[StageTotals]) -> Option<String>
     Some(match runs {
         _ if sentences.is_empty() => "No stage stands out.".to_owned(),
         1 => format!("{}.", capital(&sentences.join("; "))),
-        _ => format!("Across all {runs} runs:  {}.", sentences.join("; ")),
+        _ => format!("Across all {runs} runs: {}.", sentences.join("; ")),
     })
 }
 
