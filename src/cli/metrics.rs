@@ -10,20 +10,20 @@ use std::process::ExitCode;
 
 const EXAMPLES: &str = "\
 Examples:
-  folkmoot metrics                    a table to read
+  folkmoot metrics                    a table of all metrics
   folkmoot metrics --json             [{id, unit, better, when, definition, source}, ...]
   folkmoot new partnership
-  folkmoot metrics partnership.toml   the columns of this scenario's tables
+  folkmoot metrics partnership.toml   the metric columns of this scenario's result tables
 
-`better` says which way is better; `-` means that the metric describes, neither good nor bad.
-`when`: `run` metrics have one value per run, `run and series` metrics also one at each reporting date.
-`<group>` and `<kind>` in an id stand for every group and every kind of decision of a scenario.";
+`better` gives the preferred direction; `-` marks a descriptive metric, which has none.
+`when`: `run` metrics have one value per run, `run and series` metrics also have one at each reporting date.
+An id with `<group>` or `<kind>` becomes one column for each group or kind of decision in a scenario.";
 
-/// List what is measured: id, unit, direction, definition
+/// List the metrics with their units, preferred directions and definitions
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Args {
-    /// List the columns of this scenario
+    /// List the metric columns of this scenario
     scenario: Option<PathBuf>,
     /// Print one JSON array instead of a table
     #[arg(long)]

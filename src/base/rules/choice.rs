@@ -19,37 +19,39 @@ use crate::written::{Length, Threshold};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// Proposals wait for the end of the round under way; on the evening before, members choose among all of them. What is not chosen lapses;
-/// with `on_lapse = { revise = { at_most = 2, takes = "1 day" } }` it comes back in a later round.
+/// Proposals wait until the current round ends; on its last evening, members choose among them. Proposals that are not chosen
+/// lapse; with `on_lapse = { revise = { at_most = 2, takes = "1 day" } }` they return in a later round.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 #[schemars(rename = "Choice")]
 pub struct Choice<T = Ticks> {
-    /// Who chooses: a body, or `own_cell`, which chooses among its own.
+    /// Who chooses: a body, or `own_cell` for each cell to choose among its own proposals.
     pub body: String,
-    /// Length of a round, above 0; the first begins with the run. What comes on the morning that a round ends is in the next.
+    /// Length of a round, above 0; the first starts with the run. A proposal that arrives on the morning a round ends joins the
+    /// next round.
     pub every: T,
     /// How ballots are filled in and counted. Default: `single`.
     #[serde(default)]
     pub ballot: Form,
-    /// Proposals that pass at most, from 1. Default: 1.
+    /// Maximum number of proposals that pass per round, from 1. Default: 1.
     #[serde(default = "one")]
     pub winners: u32,
-    /// Whether "none of these" stands on the ballot: what has fewer votes than it does not pass. By `ranked` it stays to the end, so that
-    /// nothing passes that most would rather do without. Default: false.
+    /// Whether the ballot includes "none of these": a proposal with fewer votes than that option does not pass. With `ranked` it
+    /// is never eliminated, so no proposal passes that a majority ranks below it. Default: false.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub or_none: bool,
-    /// Share of the electorate's weight that must take part, 0 to 1, or nothing passes; reaching it is enough. Absent: none.
+    /// Share of the electorate's weight that must take part for any proposal to pass, 0 to 1; reaching it exactly is enough.
+    /// Absent: none.
     #[serde(default, deserialize_with = "Threshold::read", skip_serializing_if = "Option::is_none")]
     #[schemars(with = "Option<Threshold>")]
     pub quorum: Option<Ratio>,
-    /// What a seat's weight is read from. Default: `per_seat`.
+    /// Source of each seat's voting weight. Default: `per_seat`.
     #[serde(default)]
     pub weight: Basis,
-    /// How what is held becomes weight. Default: `linear`.
+    /// How holdings are converted into voting weight. Default: `linear`.
     #[serde(default, skip_serializing_if = "Curve::is_linear")]
     pub curve: Curve,
-    /// Share of all that is held beyond which a holding counts for nobody, 0 to 1. Absent: no cap.
+    /// Cap on one holding, as a share of all holdings, 0 to 1; any excess carries no weight. Absent: no cap.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub cap: Option<Ratio>,
 }
@@ -69,27 +71,28 @@ impl Resolve for Choice {
     }
 }
 
-/// How ballots are filled in and counted. Everybody fills in one for all that it has read, and names nothing that it does not want.
+/// How ballots are filled in and counted. Each member casts one ballot covering the proposals read, and lists only proposals
+/// that the member supports.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum Form {
-    /// A ballot names one proposal; the most named passes.
+    /// Plurality: a ballot names one proposal, and the one with the most votes passes.
     #[default]
     Single,
-    /// It names any number of them, and counts in full for each.
+    /// Approval voting: a ballot names any number of proposals and counts in full for each.
     Approval,
-    /// It puts them in order. It counts for the first; while none has more than half, whoever is last goes and stays out, and its
-    /// ballots count for the next that is left (instant run-off). Of equal ones it is who had fewer votes in the rounds before, then
-    /// the newest. Each further winner is found by counting again without those before it.
+    /// Instant run-off: a ballot ranks the proposals. Until one has more than half of the votes, the last is eliminated for good
+    /// and its ballots go to their next remaining choice. In a tie, the one with fewer votes in earlier rounds is eliminated,
+    /// then the newest. Each further winner is found by a recount without the earlier winners.
     Ranked,
-    /// The same ballots as Snapshot counts them: what is first on no ballot is not dropped, may come back when others go, and win. Of
-    /// equal ones the oldest goes.
+    /// Ranked ballots, counted as Snapshot does: a proposal with no first preferences is not eliminated, so it can return and
+    /// win. In a tie, the oldest is eliminated.
     RankedSnapshot,
-    /// It gives each up to ten points, and the sums are compared.
+    /// Score voting: a ballot gives each proposal up to ten points, and the totals are compared.
     Score,
-    /// It shares itself out by how much its owner wants each.
+    /// A ballot's weight is split among proposals in proportion to the voter's support for each.
     Weighted,
-    /// The same, but its parts count by their roots: the square of their sum is compared.
+    /// A ballot is split as in `weighted`, and proposals are compared by the squared sum of the square roots of their parts.
     Quadratic,
 }
 

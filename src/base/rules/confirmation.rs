@@ -46,7 +46,7 @@ pub struct Decline<T = Ticks> {
     /// Time until it reaches the final share, above 0 and at most the period. Absent: the period.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub over: Option<T>,
-    /// A point on the way, which makes the curve a hyperbola (OpenGov's reciprocal curve). Absent: a straight line.
+    /// A point that the curve passes through, which makes it a hyperbola (OpenGov's reciprocal curve). Absent: a straight line.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub through: Option<Waypoint<T>>,
 }

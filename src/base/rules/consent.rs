@@ -9,26 +9,27 @@ use crate::text::{Prose, count, counted};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// Nobody has a reasoned objection: it passes when all who take part have spoken and too few object.
+/// Consent: a proposal passes when all participants have responded and too few have a reasoned objection to block it.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Consent {
     /// Who consents: a body, or `own_cell`.
     pub body: String,
-    /// Objections that block, from 1. Default: 1.
+    /// Number of objections that block a proposal, from 1. Default: 1.
     #[serde(default = "one")]
     pub blocked_by: u32,
-    /// Members that need not have spoken, from 1, as long as more have. Absent: all must speak, but for meetings.
+    /// Number of members who need not respond, from 1, provided that more than this number have. Absent: all must respond,
+    /// except at meetings.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub missing: Option<u32>,
-    /// Grounds that count. Absent: any but private interest.
+    /// Valid grounds for an objection. Absent: any but private interest.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub grounds: Option<Vec<Ground>>,
-    /// Tests that an objection must pass besides, all of them, unless the proposal diverts money: that breaks the constitution and is
-    /// always reason enough. Default: none.
+    /// Further tests that an objection must all pass. An objection to a proposal that diverts money is always valid. Default:
+    /// none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub tests: Vec<Test>,
-    /// Who says whether the grounds are given: `nobody`, `other_members` or a body. Default: `nobody`.
+    /// Who judges whether an objection has valid grounds: `nobody`, `other_members` or a body. Default: `nobody`.
     #[serde(default = "nobody", skip_serializing_if = "is_nobody")]
     pub judged_by: String,
 }

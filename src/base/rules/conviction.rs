@@ -11,23 +11,24 @@ use crate::written::Length;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// Support counts for more the longer it stays; asking for more of the pool takes more of it. It passes when conviction exceeds that.
+/// Conviction voting: support accumulates over time, and a proposal passes when it exceeds a threshold that rises with the share
+/// of the pool requested.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Conviction {
     /// Whose support counts: a body, or `own_cell`.
     pub body: String,
-    /// What a seat's weight is read from. Default: `per_seat`.
+    /// Source of each seat's voting weight. Default: `per_seat`.
     #[serde(default)]
     pub weight: Basis,
-    /// Time in which half of a conviction without support is gone, above 0. Default: 3 days.
+    /// Time in which conviction halves once support is withdrawn, above 0. Default: 3 days.
     #[serde(default = "three_days")]
     pub half_life: Length,
-    /// Largest share of the free pool that can be asked for, and is out of reach itself, 0 to 1 (`beta`). Default: 20%.
+    /// Share of the uncommitted pool at or above which a proposal can never pass, 0 to 1 (`beta`). Default: 20%.
     #[serde(default = "a_fifth")]
     pub reach: Ratio,
-    /// Scale of what it takes, 0 to 1 (`rho`): asking for next to nothing takes this over the square of `reach`, as a share of the weight
-    /// that supports it for ever. Default: 0.2%, which is 5 % of the weight.
+    /// Scale of the threshold, 0 to 1 (`rho`): a very small proposal needs lasting support from a share of the weight equal to
+    /// `scale` divided by the square of `reach`. Default: 0.2%, which is 5 % of the weight.
     #[serde(default = "two_in_a_thousand")]
     pub scale: Ratio,
     /// What is left of conviction after a tick, below 1: `alpha`.

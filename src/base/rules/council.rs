@@ -9,7 +9,7 @@ use crate::written::Length;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// Enough members approve. It is blocked when approvals can no longer be had.
+/// A proposal passes when enough members approve, and is blocked once that number can no longer be reached.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 #[schemars(rename = "Council")]
@@ -18,17 +18,17 @@ pub struct Council<T = Ticks> {
     pub body: String,
     /// Approvals needed, from 1 to the number of seats; with `vetoes` from 0.
     pub approvals: u32,
-    /// Committees that must approve, from 1, each with so many approvals of its own: every group in the body is one (Lido's
-    /// tiebreaker). Absent: all seats are counted together.
+    /// Number of committees that must approve, from 1. Each group in the body is a committee and needs `approvals` approvals of
+    /// its own (Lido's tiebreaker). Absent: all seats are counted together.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub committees: Option<u32>,
-    /// Ballots against that stop it, from 1. Absent: none does.
+    /// Number of ballots against that block a proposal, from 1. Absent: no veto.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub vetoes: Option<u32>,
-    /// It does not pass before this time from the opening. Default: at once.
+    /// Earliest time after the stage opens at which a proposal can pass. Default: at once.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub not_before: Option<T>,
-    /// Time that vetoes have at least, whatever is approved. Default: none.
+    /// Minimum time during which vetoes are accepted, however many approvals there are. Default: none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub veto_for: Option<T>,
 }

@@ -12,16 +12,16 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum Early {
-    /// Nothing.
+    /// The vote never ends early.
     #[default]
     Never,
-    /// It carries even if all who have not voted vote no (Aragon's early execution).
+    /// The vote ends once it would pass even if all remaining voters voted no (Aragon's early execution).
     Carried,
-    /// The same, or it fails even if all of them vote yes.
+    /// The vote ends once the remaining voters cannot change the result, whether it passes or fails.
     Decided,
-    /// It carries as things stand, and ballots in favour are at least this share of the electorate's weight, whatever the quorum
-    /// (OpenZeppelin's super quorum). A share above one half also waits until the others can no longer defeat it; a smaller one
-    /// does not, and so can end a vote that they could still turn.
+    /// The vote ends once it is passing and ballots in favour reach this share of the electorate's weight, regardless of the
+    /// quorum (OpenZeppelin's super quorum). With a share above one half it also waits until the remaining voters cannot defeat
+    /// it; a smaller share can end a vote that they could still reverse.
     Super(
         #[serde(deserialize_with = "Threshold::read")]
         #[schemars(with = "Threshold")]
@@ -93,16 +93,17 @@ impl Early {
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 #[schemars(rename = "Late")]
 pub enum Late<T = Ticks> {
-    /// Nothing.
+    /// The vote is never extended.
     #[default]
     Never,
     /// At least this much time is left after the day on which the quorum was first met (OpenZeppelin's late quorum).
     QuorumExtends(T),
-    /// If it came to carry within the last part of its period, ballots against are taken for longer (Nouns' objection period).
+    /// If the vote starts to pass in the last part of its period, it is extended for ballots against only (Nouns' objection
+    /// period).
     ObjectionOnly {
-        /// How much of the period is its last part, above 0.
+        /// Length of the last part of the period, above 0.
         last: T,
-        /// How much longer, above 0.
+        /// Length of the extension, above 0.
         lasts: T,
     },
 }

@@ -6,27 +6,27 @@ use crate::written::{Length, Threshold};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// Votes that every elector has.
+/// Number of votes that each elector has.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum Ballot {
-    /// One, for one candidate.
+    /// One vote, for one candidate.
     #[default]
     Single,
-    /// One for each seat, each for another candidate.
+    /// One vote per seat, each for a different candidate.
     Block,
 }
 
-/// A recall: those who elect are asked now and then; the holders may not stand in the election that follows.
+/// Recall: the electors are polled at regular intervals, and recalled seat holders may not run in the election that follows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields, bound(deserialize = "T: Deserialize<'de> + From<Length>"))]
 #[schemars(rename = "RecallFile", bound = "T: JsonSchema + Serialize + From<Length>")]
 pub struct Recall<T = Ticks> {
-    /// Share of the electors that must be past their patience, 0 to 1; meeting it exactly is enough.
+    /// Share of the electors who must be dissatisfied for a recall, 0 to 1; meeting it exactly is enough.
     #[serde(deserialize_with = "Threshold::read")]
     #[schemars(with = "Threshold")]
     pub share: Ratio,
-    /// Time between two questions, above 0. Default: 30 days, assumed.
+    /// Time between recall polls, above 0. Default: 30 days, assumed.
     #[serde(default = "a_month::<T>")]
     pub every: T,
 }
@@ -40,19 +40,20 @@ fn a_month<T: From<Length>>() -> T {
 #[serde(deny_unknown_fields, bound(deserialize = "B: Deserialize<'de>, T: Deserialize<'de> + From<Length>"))]
 #[schemars(rename = "ElectedFile", bound = "B: JsonSchema + Serialize, T: JsonSchema + Serialize + From<Length>")]
 pub struct Election<B = BodyId, T = Ticks> {
-    /// The body that elects, one vote a member; all of them vote, for those who want most nearly what they want.
+    /// The electing body, with one vote per member. All its members vote, for the candidates closest to their own preferred
+    /// position.
     pub by: B,
     /// Seats to be filled, from 1.
     pub seats: u32,
-    /// Time between two elections, above 0.
+    /// Term of office: the time between elections, above 0.
     pub term: T,
-    /// Votes that every elector has. Default: `single`.
+    /// Number of votes that each elector has. Default: `single`.
     #[serde(default)]
     pub ballot: Ballot,
-    /// Terms in a row that anybody may serve, from 1. Absent: any number.
+    /// Maximum number of consecutive terms, from 1. Absent: any number.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub terms: Option<u32>,
-    /// When the holders are recalled before their term is over. Absent: never.
+    /// Conditions for recalling seat holders before their term ends. Absent: never.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub recall: Option<Recall<T>>,
 }

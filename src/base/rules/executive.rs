@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Executive {
-    /// Whose first seat decides: a body, or `own_cell`. Should somebody else come to hold it, the stage opens again for the successor.
+    /// Whose first seat decides: a body, or `own_cell`. If the seat changes hands, the stage reopens for the successor.
     pub body: String,
 }
 

@@ -16,43 +16,43 @@ use num_bigint::BigUint;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// What a leaver may claim.
+/// What a departing member may withdraw.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum Takes {
-    /// Its own contribution, less what was charged to it.
+    /// The member's own contribution, minus the spending charged to it.
     OwnUncommitted,
-    /// Its share of the free pool.
+    /// The member's proportional share of the uncommitted pool.
     ProRata,
-    /// All it ever paid in, for as long as there is free money.
+    /// Everything the member has paid in, as long as uncommitted money lasts.
     Deposit,
     /// Nothing.
     Nothing,
 }
 
-/// In which order leavers of one day are paid.
+/// Order in which members who leave on the same day are paid.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum PaidOut {
-    /// All alike: if the claims of the day exceed the free pool, every claim is cut in proportion.
+    /// Together: if the day's claims exceed the uncommitted pool, every claim is cut in proportion.
     #[default]
     Batch,
     /// Each in full while money lasts, in order of notice.
     FirstCome,
 }
 
-/// How spending uses up contributions.
+/// How spending is charged to the members' contributions.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum Charging {
-    /// Everybody in proportion to what is left of its contribution.
+    /// To all members, in proportion to their remaining contributions.
     #[default]
     ProRata,
-    /// The money that came first.
+    /// To the oldest contributions first.
     OldestFirst,
-    /// Those who earmarked their money for the cell, then the others in the order of the file.
+    /// To members who earmarked their money for the cell, then to the others in file order.
     Earmarked,
-    /// The largest contributor first.
+    /// To the largest contributor first.
     LeadFirst,
 }
 
@@ -74,7 +74,7 @@ pub struct Window<T = Ticks> {
 pub struct Notice<T = Ticks> {
     /// Time between notice and leaving. Default: 30 days, assumed.
     pub length: T,
-    /// Whether it can be taken back before it runs out. Default: true, assumed.
+    /// Whether notice can be withdrawn before it expires. Default: true, assumed.
     pub retractable: bool,
 }
 
@@ -84,52 +84,55 @@ impl<T: From<Length>> Default for Notice<T> {
     }
 }
 
-/// Leaving together (Nouns): notices wait, and can be taken back, until enough money wants to leave; then others may join for a while, and
-/// all go.
+/// A fork (Nouns): notices are held, and can be withdrawn, until they represent enough money; others may then join for a limited
+/// time, and all leave together.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields, bound(deserialize = "T: Deserialize<'de> + From<Length>"))]
 #[schemars(rename = "ForkRight", bound = "T: JsonSchema + Serialize + From<Length>")]
 pub struct ForkRight<T = Ticks> {
-    /// Share of the money paid in that must be exceeded, 0 to 1, in whole ten-thousandths. Default: 20%.
+    /// Share of the money paid in that the notices must exceed to start a fork, 0 to 1, in steps of 0.0001. Default: 20%.
     #[serde(default = "a_fifth")]
     #[serde(deserialize_with = "Threshold::read_exceeded")]
     #[schemars(with = "Threshold")]
     pub above: Ratio,
-    /// How long others may join, from the evening on which it was exceeded, above 0. Default: 7 days.
+    /// Time during which others may join the fork, from the evening on which the threshold is exceeded, above 0. Default: 7
+    /// days.
     #[serde(default = "a_week::<T>")]
     pub window: T,
 }
 
-/// The right to leave with money. It says what a leaver takes along, and so how much the others give way to whoever may leave
-/// (`deference`) and who loses by waiting; not when somebody has had enough, which is the `exit_threshold` of its group.
+/// The right to leave and withdraw money. It determines what a departing member takes, and therefore how far others defer to
+/// that member (`deference`) and who loses by waiting. When a member wants to leave is set by the group's `exit_threshold`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields, bound(deserialize = "T: Deserialize<'de> + From<Length>"))]
 #[schemars(rename = "Exit", bound = "T: JsonSchema + Serialize + From<Length>")]
 pub struct Exit<T = Ticks> {
-    /// What a leaver may claim.
+    /// What a departing member may withdraw.
     pub takes: Takes,
-    /// How spending uses up contributions. Default: `pro_rata`; then a member's own uncommitted money is its share of the pool.
+    /// How spending is charged to the members' contributions. Default: `pro_rata`; then a member's own uncommitted money is its
+    /// share of the pool.
     #[serde(default)]
     pub charged: Charging,
-    /// In which order leavers of one day are paid. Default: `batch`, assumed.
+    /// Order in which members who leave on the same day are paid. Default: `batch`, assumed.
     #[serde(default)]
     pub paid: PaidOut,
-    /// How long ahead a member must announce leaving, and whether that can be taken back. Default: 30 days, retractable; assumed.
+    /// How far ahead a member must give notice of leaving, and whether notice can be withdrawn. Default: 30 days, retractable;
+    /// assumed.
     #[serde(default)]
     pub notice: Notice<T>,
     /// Time from the start during which nobody may give notice. Default: 0 days.
     #[serde(default = "no_time::<T>")]
     pub lock_up: T,
-    /// Share of the claim that stays behind, 0 to 1. Default: 0.
+    /// Share of a departing member's claim that is forfeited, 0 to 1. Default: 0.
     #[serde(default = "nothing")]
     pub penalty: Ratio,
     /// When notice can be given. Absent: on any day.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub window: Option<Window<T>>,
-    /// Whether nobody may give notice who voted in favour of something that is not decided yet (Moloch). Default: false.
+    /// Whether a member who voted for a proposal that is still undecided is barred from giving notice (Moloch). Default: false.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub bound_by_yes: bool,
-    /// Leaving together instead of after a notice of one's own. Absent: everybody leaves alone.
+    /// Members leave together in a fork instead of after individual notice. Absent: everybody leaves alone.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub fork: Option<ForkRight<T>>,
 }

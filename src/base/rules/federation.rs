@@ -7,18 +7,18 @@ use crate::units::{Ratio, Weight};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// How a body's votes are shared out among the groups that sit in it; within a group they go by the weight of its seats.
+/// How a body's votes are divided among the groups that sit in it; within a group, votes follow the weight of the seats.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 #[schemars(rename = "FederationFile")]
 pub enum Federation<S = Vec<Ratio>> {
-    /// Every group alike, however many seats it has.
+    /// Each group has the same weight, regardless of its number of seats.
     Equal,
     /// In proportion to seats.
     Proportional,
     /// In proportion to the square root of seats.
     SquareRoot,
-    /// A share of the whole for each group, which add up to 1; whoever is left out has none.
+    /// A fixed share for each group; the shares add up to 1, and an omitted group has none.
     Shares(S),
 }
 

@@ -8,14 +8,14 @@ use crate::units::Weight;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// One proposal of a kind is in force, the last that passed here; another takes its place when more approve of it. Whoever approves
-/// of another no longer approves of what is in force.
+/// Continuous approval: the last proposal of its kind to pass is in force, and another replaces it by gaining more approval. A
+/// member who approves a challenger withdraws approval from the incumbent.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Hat {
     /// Whose approval counts: a body, or `own_cell`.
     pub body: String,
-    /// What a seat's weight is read from. Default: `per_seat`.
+    /// Source of each seat's voting weight. Default: `per_seat`.
     #[serde(default)]
     pub weight: Basis,
 }

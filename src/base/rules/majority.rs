@@ -8,44 +8,44 @@ use crate::written::Threshold;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// What carries a vote, once the quorum is met.
+/// Majority needed to pass, once the quorum is met.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum Majority {
     /// More yes than no. A tie fails.
     #[default]
     Half,
-    /// Yes above this share of yes and no. A tie fails.
+    /// Yes votes exceed this share of the yes and no votes. A tie fails.
     Above(
         #[serde(deserialize_with = "Threshold::read_exceeded")]
         #[schemars(with = "Threshold")]
         Ratio,
     ),
-    /// Yes at least this share of yes and no. A tie passes.
+    /// Yes votes are at least this share of the yes and no votes. A tie passes.
     AtLeast(
         #[serde(deserialize_with = "Threshold::read")]
         #[schemars(with = "Threshold")]
         Ratio,
     ),
-    /// Yes above this share of all ballots, abstentions among them ("a majority of those present"). A tie fails.
+    /// Yes votes exceed this share of all ballots, including abstentions ("a majority of those present"). A tie fails.
     AboveOfCast(
         #[serde(deserialize_with = "Threshold::read_exceeded")]
         #[schemars(with = "Threshold")]
         Ratio,
     ),
-    /// Yes at least this share of all ballots, abstentions among them. A tie passes.
+    /// Yes votes are at least this share of all ballots, including abstentions. A tie passes.
     AtLeastOfCast(
         #[serde(deserialize_with = "Threshold::read")]
         #[schemars(with = "Threshold")]
         Ratio,
     ),
-    /// Yes above this share of the whole electorate. A tie fails.
+    /// Yes votes exceed this share of the whole electorate. A tie fails.
     AboveOfAll(
         #[serde(deserialize_with = "Threshold::read_exceeded")]
         #[schemars(with = "Threshold")]
         Ratio,
     ),
-    /// Yes at least this share of the whole electorate. A tie passes.
+    /// Yes votes are at least this share of the whole electorate. A tie passes.
     AtLeastOfAll(
         #[serde(deserialize_with = "Threshold::read")]
         #[schemars(with = "Threshold")]

@@ -81,7 +81,7 @@ macro_rules! mechanisms {
         $then! {
             /// Passes unless enough members object within a window.
             optimistic: Optimistic,
-            /// Yes, no or abstain.
+            /// Members vote yes, no or abstain; a proposal passes if it meets the quorum and the majority.
             vote: Vote,
             /// Passes when nobody has a reasoned objection.
             consent: Consent,
@@ -89,19 +89,19 @@ macro_rules! mechanisms {
             council: Council,
             /// One member decides.
             executive: Executive,
-            /// Waits.
+            /// Delays a proposal for a fixed time.
             timelock: Timelock,
-            /// Passes when support that stays has gathered enough conviction.
+            /// Passes when support, accumulated over time, exceeds a threshold (conviction voting).
             conviction: Conviction,
-            /// Passes when more approve of it than of what of its kind is in force.
+            /// Passes when it has more approval than the proposal of its kind that is in force (continuous approval).
             hat: Hat,
-            /// Waits for the end of a round, and passes if it is among what the round shares its budget out to.
+            /// Waits for the end of a funding round, and passes if it is funded from the round's budget.
             round: Round,
-            /// Waits for the end of a round, and passes if members choose it among all that wait.
+            /// Waits for the end of a round, and passes if members choose it from the competing proposals.
             choice: Choice,
-            /// Passes when nobody stakes money against it, or is outbid.
+            /// Passes unless a challenger posts a bond against it and is not outbid.
             dispute: Dispute,
-            /// Passes when most of a jury drawn by lot say so; whoever loses may appeal to a larger one.
+            /// Passes when a majority of a randomly drawn jury approves; the losing side may appeal to a larger jury.
             jury: Jury,
         }
     };

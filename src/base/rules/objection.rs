@@ -3,18 +3,19 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// What an objection is asked before it counts (Holacracy). It is answered from what is so, not from what members think.
+/// A validity test for objections (Holacracy). It is evaluated on the true state, not on members' beliefs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum Test {
     /// The proposal would leave the circle worse off: it serves the purpose badly.
     Harms,
-    /// The proposal creates the harm: whoever objects to the course objects to where the proposal leads, not to where it is now.
+    /// The proposal itself creates the harm: an objection about direction concerns where the proposal leads, not the current
+    /// position.
     IsNew,
-    /// The harm is certain, because the work is worth less than nothing or loses money; or it is not safe enough to try, because the
-    /// proposal is larger than most.
+    /// The harm is certain, because the work has negative value or loses money; or the proposal is larger than most and so not
+    /// safe to try.
     IsNotSafe,
-    /// It limits the objector's own role: the course would be farther from what the objector is there for.
+    /// The proposal limits the objector's own role: it moves the organisation's position away from the objector's.
     LimitsOwnRole,
 }
 

@@ -11,27 +11,27 @@ use crate::written::{Length, Threshold};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// Why somebody objects. Private interest is never valid and cannot be listed.
+/// A ground for objection. Private interest is never valid and cannot be listed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Deserialize, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 #[repr(u8)]
 pub enum Ground {
-    /// It leads away from what we are here for.
+    /// The proposal leads away from the organisation's purpose.
     OffPurpose = 0,
-    /// It costs more than it should.
+    /// The proposal costs more than it should.
     OverBudget = 1,
-    /// It benefits its proposers.
+    /// The proposal benefits its proposers.
     SelfDealing = 2,
-    /// It may go wrong.
+    /// The proposal is too risky.
     TooRisky = 3,
-    /// It is not worth doing.
+    /// The proposal is not worth doing.
     LowValue = 4,
     /// It is against my interest.
     #[serde(skip)]
     PrivateInterest = 5,
 }
 
-/// How many objections block.
+/// Threshold at which objections block a proposal.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum Objections {
@@ -49,7 +49,7 @@ pub enum Objections {
         #[schemars(with = "Threshold")]
         Ratio,
     ),
-    /// At least this much weight, votes, above 0 (Snapshot X).
+    /// At least this much weight, in votes, above 0 (Snapshot X).
     Votes(Weight),
     /// Enough groups, each with enough of its own weight; any tier will do (Optimism).
     Groups(Vec<GroupTier>),
@@ -78,37 +78,37 @@ pub enum Bites {
     AtEnd,
 }
 
-/// Silence passes: it passes when the window ends, unless enough objections stand.
+/// Lazy consensus: a proposal passes when the window ends, unless enough objections are upheld.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 #[schemars(rename = "Optimistic")]
 pub struct Optimistic<T = Ticks> {
     /// Who may object: a body, or `own_cell`.
     pub body: String,
-    /// How long objections are taken.
+    /// Time during which members can object.
     pub window: T,
-    /// How many objections block.
+    /// Threshold at which objections block a proposal.
     pub objections: Objections,
     /// When objections are counted: as they come, or when the time is up. Default: `at_once`.
     #[serde(default)]
     pub bites: Bites,
-    /// What a seat's weight is read from. Default: `per_seat`.
+    /// Source of each seat's voting weight. Default: `per_seat`.
     #[serde(default)]
     pub weight: Basis,
-    /// How what is held becomes weight. Default: `linear`.
+    /// How holdings are converted into voting weight. Default: `linear`.
     #[serde(default, skip_serializing_if = "Curve::is_linear")]
     pub curve: Curve,
-    /// Share of all that is held beyond which a holding counts for nobody, 0 to 1. Absent: no cap.
+    /// Cap on one holding, as a share of all holdings, 0 to 1; any excess carries no weight. Absent: no cap.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub cap: Option<Ratio>,
-    /// Grounds that count. Absent: any but private interest.
+    /// Valid grounds for an objection. Absent: any but private interest.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub grounds: Option<Vec<Ground>>,
-    /// Who says whether the grounds are given: `nobody`, `other_members` or a body. Default: `nobody`.
+    /// Who judges whether an objection has valid grounds: `nobody`, `other_members` or a body. Default: `nobody`.
     #[serde(default = "nobody")]
     pub judged_by: String,
-    /// Money from its own `purse` that an objection takes, major units; lost if the judges strike it, else paid back. Whoever
-    /// does not have it cannot object. Default: 0.
+    /// Bond that an objector posts from the objector's own `purse`, in currency units; it is forfeited if the judges dismiss the
+    /// objection, and returned otherwise. A member who cannot pay cannot object. Default: 0.
     #[serde(default, skip_serializing_if = "Money::is_zero")]
     pub bond: Money,
 }

@@ -35,7 +35,7 @@ pub enum QuorumBase {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum Rounding {
-    /// Not at all (Cosmos).
+    /// No rounding (Cosmos).
     #[default]
     Exact,
     /// Down to the whole vote (OpenZeppelin, Nouns).
@@ -44,11 +44,11 @@ pub enum Rounding {
     Ceil,
 }
 
-/// What must take part for a vote to count. Meeting it exactly is enough, unless the share is strict: `"> 50%"`.
+/// Participation needed for a vote to be valid. Meeting it exactly is enough, unless the share is strict: `"> 50%"`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum Quorum {
-    /// Nothing.
+    /// No quorum.
     #[default]
     None,
     /// All ballots: share of the electorate's weight.
@@ -81,9 +81,9 @@ pub enum Quorum {
         #[schemars(with = "Threshold")]
         Ratio,
     ),
-    /// Ballots in favour: votes.
+    /// Ballots in favour: a number of votes.
     ForWeight(Weight),
-    /// All ballots: votes.
+    /// All ballots: a number of votes.
     ParticipationWeight(Weight),
     /// All ballots: this factor times the square root of the electorate's seats.
     SquareRoot(Factor),
@@ -101,7 +101,7 @@ pub enum Quorum {
         min: Ratio,
         /// Largest share.
         max: Ratio,
-        /// Growth per share against.
+        /// Increase in the required share per unit of the share against.
         slope: Factor,
     },
 }

@@ -10,10 +10,10 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum Earner {
-    /// Who proposed it.
+    /// The proposer.
     #[default]
     Proposer,
-    /// The members of the cell that did it, alike.
+    /// The members of the cell that did the work, in equal parts.
     Cell,
 }
 
@@ -22,15 +22,15 @@ pub enum Earner {
 #[serde(deny_unknown_fields, default, bound(deserialize = "T: Deserialize<'de>, Reputation<T>: Default"))]
 #[schemars(rename = "Reputation", bound = "T: JsonSchema + Serialize, Reputation<T>: Default")]
 pub struct Reputation<T = Ticks> {
-    /// Points that everybody starts with. Default: 1.
+    /// Reputation points that each member starts with. Default: 1.
     pub start: Weight,
     /// Points for work of the reference cost; other work earns in proportion to its cost. Default: 1.
     pub per_work: Weight,
-    /// Who earns them. Default: `proposer`.
+    /// Who earns the points for completed work. Default: `proposer`.
     pub earned_by: Earner,
-    /// Share that is lost each time, 0 to 1. Default: 5%, assumed.
+    /// Share of reputation that is lost at each decay, 0 to 1. Default: 5%, assumed.
     pub fades: Ratio,
-    /// Time between two losses, above 0. Default: 30 days, assumed.
+    /// Time between decays, above 0. Default: 30 days, assumed.
     pub every: T,
 }
 

@@ -8,16 +8,16 @@ use crate::written::{Length, Threshold};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// What must be left of a body, of what there was when the delay began (Baal's retention, Moloch's dilution bound).
+/// Share of a body's weight at the start of the delay that must remain at its end (Baal's retention, Moloch's dilution bound).
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Retains {
     /// The body, or `own_cell`.
     pub body: String,
-    /// What a seat's weight is read from. Default: `contribution`.
+    /// Source of each seat's voting weight. Default: `contribution`.
     #[serde(default = "contribution")]
     pub weight: Basis,
-    /// Share of the weight, 0 to 1; as much is enough, rounded down.
+    /// Share of the weight that must remain, 0 to 1; the amount is rounded down, and reaching it exactly is enough.
     #[serde(deserialize_with = "Threshold::read")]
     #[schemars(with = "Threshold")]
     pub share: Ratio,
@@ -27,18 +27,18 @@ fn contribution() -> Basis {
     Basis::Contribution
 }
 
-/// Waiting. Nobody can cancel what waits, also if its proposer has been caught meanwhile: where a guardian may, as at ENS or Yam, let a
-/// last stage be `optimistic`, in which that body may object.
+/// A delay. Nobody can cancel a waiting proposal, even if its proposer is caught in the meantime. To model a guardian who can,
+/// as at ENS or Yam, add a final `optimistic` stage in which that body may object.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 #[schemars(rename = "Timelock")]
 pub struct Timelock<T = Ticks> {
-    /// How long it waits.
+    /// Length of the delay.
     pub delay: T,
-    /// Whether it waits longer while a `[protest]`, or a fork, holds back what is decided. Default: false.
+    /// Whether the delay is extended while a `[protest]` or a fork holds back decisions. Default: false.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub held_by_protest: bool,
-    /// What must be left of a body when the delay is over, or the proposal lapses. Absent: nobody counts.
+    /// Share of a body that must remain when the delay ends, or the proposal lapses. Absent: no such condition.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub retains: Option<Retains>,
 }

@@ -16,9 +16,9 @@ use serde::{Deserialize, Serialize};
 /// What a seat's weight is read from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Measure {
-    /// One vote a seat.
+    /// One vote per seat.
     Seat,
-    /// One vote per major unit of money pledged.
+    /// One vote per currency unit of money pledged.
     Contribution,
     /// One vote per token held.
     Tokens,
@@ -114,20 +114,20 @@ impl Mix {
     }
 }
 
-/// What a seat's weight is read from.
+/// Source of each seat's voting weight.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum Basis {
-    /// One vote a seat.
+    /// One vote per seat.
     #[default]
     PerSeat,
-    /// One vote per major unit of money pledged.
+    /// One vote per currency unit of money pledged.
     Contribution,
     /// One vote per token held.
     Tokens,
     /// One vote per point of reputation.
     Reputation,
-    /// Several of them; each part is divided by what all seats have of it, and the whole body has one vote a seat.
+    /// A mix of these sources; each is normalised by its total over all seats, and the body's total weight is one vote per seat.
     Mixed(Mix),
 }
 
@@ -152,14 +152,14 @@ impl Basis {
     }
 }
 
-/// How what is held becomes weight.
+/// How holdings are converted into voting weight.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum Curve {
-    /// One for one.
+    /// Weight is proportional to holdings.
     #[default]
     Linear,
-    /// Votes are the square root of what is held: n votes take n squared (quadratic voting). Rounded down to the unit of weight.
+    /// Weight is the square root of holdings, so n votes need n squared (quadratic voting). Rounded down to the unit of weight.
     SquareRoot,
 }
 

@@ -1,5 +1,6 @@
-//! `folkmoot rules`: what a scenario can say, from the lists that the program runs. No rule is known here by name.
+//! `folkmoot rules`: looks up and searches the scenario keys, from the catalogue that the scenario reader defines.
 
+mod search;
 mod words;
 
 use super::specimens::{self, Specimen};
@@ -11,26 +12,27 @@ use std::process::ExitCode;
 
 const EXAMPLES: &str = "\
 Examples:
-  folkmoot rules                 what people, bodies, work, stages, exit and protest can be
-  folkmoot rules vote            every setting of a vote, its forms and its default
-  folkmoot rules quorum          every quorum there is: of a meeting, of a vote, of a choice
-  folkmoot rules meets.quorum    only that of a meeting
-  folkmoot rules sortition       the rule that a small scenario shows
+  folkmoot rules                 an overview of members, bodies, work, stages, exit and protest
+  folkmoot rules vote            every key of a vote, with its syntax and default
+  folkmoot rules quorum          all quorums: of a meeting, a vote and a choice
+  folkmoot rules meets.quorum    only the quorum of a meeting
+  folkmoot rules sortition       the rule that this example scenario demonstrates
+  folkmoot rules multisig        the keys that model an everyday word
   folkmoot rules vote --json     [{term: {path, meaning, default, forms, ...}, examples}, ...]";
 
-/// Look up what a scenario can say: every rule, its settings, an example
+/// Look up or search the rules and keys of a scenario, with examples
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Args {
-    /// A rule, a key, a dotted path or a small scenario [default: an overview]
-    name: Option<String>,
-    /// Print one JSON array instead of words
+    /// A rule, key, dotted path or example scenario, or words to search for [default: an overview]
+    name: Vec<String>,
+    /// Print one JSON array instead of text
     #[arg(long)]
     pub json: bool,
 }
 
-/// What people ask for, and where a file has it.
-const SYNONYMS: [(&str, &str); 11] = [
+/// Other names for one key, and its path.
+const ALIASES: [(&str, &str); 10] = [
     ("stage", "decisions.*.route"),
     ("body", "bodies"),
     ("decision", "decisions"),
@@ -40,8 +42,7 @@ const SYNONYMS: [(&str, &str); 11] = [
     ("law", "cells.*.work.size"),
     ("meeting", "bodies.*.meets"),
     ("election", "bodies.*.elected"),
-    ("dues", "people.*.tranches"),
-    ("proxy", "people.*.trusts"),
+    ("distribution", "cells.*.work.size"),
 ];
 
 /// A term, and where shipped scenarios use it.
@@ -49,23 +50,39 @@ const SYNONYMS: [(&str, &str); 11] = [
 struct Lemma {
     term: &'static Term,
     examples: Vec<Specimen>,
+    /// Present if the thing asked for cannot be modelled and this term is only the nearest.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    limitation: Option<&'static str>,
 }
 
-/// Prints the overview, or all that there is of one name.
+/// Prints the overview, the pages of the keys with a given name, or the results of a search.
 ///
 /// # Errors
-/// When nothing has that name.
+/// When nothing matches.
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
-    let terms = match &args.name {
-        Some(name) => Some(look_up(name)).filter(|terms| !terms.is_empty()).ok_or_else(|| unknown(name))?,
-        None => words::outline(),
-    };
-    let lemmas = || terms.iter().map(|term| Lemma { term, examples: specimens::of(term) }).collect::<Vec<_>>();
-    Output::of(args.json, || if args.name.is_some() { words::pages(&terms) } else { words::overview() }, lemmas).print()
+    if args.name.is_empty() {
+        return Output::of(args.json, words::overview, || lemmas(&words::outline(), None)).print();
+    }
+    let name = args.name.join(" ");
+    let (named, found) = (look_up(&name), search::search(&name));
+    if !named.is_empty() {
+        let others: Vec<&Term> = found.related.iter().copied().filter(|term| !named.contains(term)).collect();
+        let text = || words::pages(&named) + &words::key_list("See also", &others);
+        return Output::of(args.json, text, || lemmas(&named, None)).print();
+    }
+    let terms = [found.related.as_slice(), found.mentions.as_slice()].concat();
+    if terms.is_empty() {
+        return Err(unknown(&name));
+    }
+    Output::of(args.json, || words::search_results(&name, &found), || lemmas(&terms, found.limitation)).print()
+}
+
+fn lemmas(terms: &[&'static Term], limitation: Option<&'static str>) -> Vec<Lemma> {
+    terms.iter().map(|&term| Lemma { term, examples: specimens::of(term), limitation }).collect()
 }
 
 fn look_up(name: &str) -> Vec<&'static Term> {
-    let path = SYNONYMS.iter().find(|(word, _)| *word == name).map_or(name, |(_, path)| path);
+    let path = ALIASES.iter().find(|(word, _)| *word == name).map_or(name, |(_, path)| path);
     if let Some(term) = Term::at(path).filter(|term| path.contains('.') || !term.settings.is_empty()) {
         return vec![term];
     }
@@ -90,15 +107,16 @@ fn ending_in(name: &str) -> Vec<&'static Term> {
 fn unknown(name: &str) -> Failure {
     let (terms, word) = (CATALOGUE.descendants(), name.rsplit('.').next().unwrap_or(name).to_lowercase());
     let small = || specimens::all().filter(|preset| preset.tag("key").is_some());
-    let keys = terms.iter().map(|term| term.name.as_str()).chain(SYNONYMS.map(|(word, _)| word));
+    let keys = terms.iter().map(|term| term.name.as_str()).chain(ALIASES.map(|(word, _)| word));
+    let keys = keys.chain(search::everyday_words());
     let near = nearest_or_all(&word, &figures::once(keys.chain(small().map(|preset| preset.name))));
     let texts = small().map(|preset| (preset.name, preset.text.split("\n\n").next().unwrap_or_default()));
     let texts = texts.chain(terms.iter().map(|term| (term.name.as_str(), term.meaning.as_str())));
     let mentions = texts.filter(|(_, text)| word.len() > 2 && text.to_lowercase().contains(&word));
     let mentions = figures::once(mentions.map(|(name, _)| format!("`{name}`")).take(6));
     let further = match mentions.is_empty() {
-        true => "`folkmoot rules` lists what there is".to_owned(),
-        false => format!("the word comes up under {}", joined(&mentions, "and")),
+        true => "`folkmoot rules` lists all rules and keys".to_owned(),
+        false => format!("the word appears in the description of {}", joined(&mentions, "and")),
     };
     let hint = near.filter(|hint| hint.ends_with('?')).map_or(further.clone(), |near| format!("{near} {further}"));
     Failure::wrong("the command line", &format!("`{name}`"), "a rule or a key of a scenario", &hint)
@@ -114,7 +132,7 @@ mod tests {
             assert_eq!(look_up(&term.path).first().map(|found| &found.path), Some(&term.path));
         }
         let small = crate::cli::shipped::in_folder("mechanisms/").map(|preset| preset.name);
-        let lost: Vec<&str> = small.chain(SYNONYMS.map(|(word, _)| word)).filter(|name| look_up(name).is_empty()).collect();
+        let lost: Vec<&str> = small.chain(ALIASES.map(|(word, _)| word)).filter(|name| look_up(name).is_empty()).collect();
         assert!(lost.is_empty(), "{lost:?}");
     }
 }

@@ -2,6 +2,7 @@
 //!
 //! Sentences are broken at the margin; a line of TOML never is, so that it can be copied.
 
+use super::search::Matches;
 use crate::cli::figures::{behind, once};
 use crate::cli::specimens::{self, Specimen};
 use crate::cli::telling::{wrapped, wrapped_after};
@@ -12,15 +13,15 @@ const STAGES: &str = "decisions.*.route";
 
 /// Headings of the overview, and the tables that they are about.
 const CHAPTERS: [(&str, &str); 10] = [
-    ("Who there is", "people"),
-    ("Who decides", "bodies"),
-    ("Who works", "cells"),
-    ("What else is brought forward", "proposals"),
+    ("Members", "people"),
+    ("Decision-making bodies", "bodies"),
+    ("Teams", "cells"),
+    ("Other proposals", "proposals"),
     ("Kinds of decision", "decisions"),
     ("The stages of a decision", STAGES),
     ("Leaving", "exit"),
     ("Protest", "protest"),
-    ("Who attacks", "adversary"),
+    ("The adversary", "adversary"),
     ("The moves of an attack", "adversary.plan"),
 ];
 
@@ -35,8 +36,9 @@ pub fn outline() -> Vec<&'static Term> {
 /// What there is, with a line of TOML each.
 pub fn overview() -> String {
     let mut text = wrapped(
-        "What a scenario can say. `folkmoot rules NAME` tells every setting of any word below. Behind each line of TOML stands \
-         the scenario that it is from, which `folkmoot new NAME` writes. A star marks what must be said.",
+        "The keys of a scenario file. `folkmoot rules NAME` describes any key below in full, and `folkmoot rules WORD` searches \
+         for an everyday word such as `chair`. The comment after each example names the scenario that it comes from, which \
+         `folkmoot new NAME` writes. A star marks a required key.",
         "",
     );
     let top = CATALOGUE.parts().filter(|term| CHAPTERS.iter().all(|(_, path)| *path != term.path));
@@ -46,7 +48,7 @@ pub fn overview() -> String {
         let rules: Vec<&Term> = MECHANISMS.iter().filter_map(|key| Term::at(&format!("{}.*.{key}", term.path))).collect();
         if term.path == STAGES {
             text += &format!(
-                "A stage has one of these rules:\n\n{}\nIt may also say:\n\n",
+                "A stage has one of these rules:\n\n{}\nA stage may also have these keys:\n\n",
                 summaries(rules.iter().copied(), |_| true)
             );
         }
@@ -62,6 +64,23 @@ pub fn pages(terms: &[&Term]) -> String {
     let gist = |term: &Term| (term.forms.clone(), if term.parts().count() == 0 { term.meaning.clone() } else { String::new() });
     let page = |same| page(&terms.iter().copied().filter(|term| gist(term) == same).collect::<Vec<_>>());
     with_legend(once(terms.iter().map(|term| gist(term))).into_iter().map(page).collect::<Vec<_>>().join("\n\n"))
+}
+
+/// Lists the keys that a search found, after the explanation if the thing asked for cannot be modelled.
+pub fn search_results(query: &str, found: &Matches) -> String {
+    let heading = if found.limitation.is_some() { "Nearest keys".to_owned() } else { format!("Keys that model `{query}`") };
+    let parts = [
+        found.limitation.map(|text| wrapped(text, "")).unwrap_or_default(),
+        key_list(&heading, &found.related),
+        key_list(&format!("Keys whose description mentions `{query}`"), &found.mentions),
+    ];
+    format!("{}\n`folkmoot rules PATH` describes one of these keys in full.\n", parts.concat().trim_start())
+}
+
+/// Lists paths and descriptions under a heading; empty if there are no terms.
+pub fn key_list(heading: &str, terms: &[&Term]) -> String {
+    let entry = |term: &&Term| format!("  {}\n{}", term.path.replace('*', "NAME"), wrapped(&term.meaning, "      "));
+    behind(&format!("\n{heading}\n"), &terms.iter().map(entry).collect::<String>())
 }
 
 fn page(alike: &[&Term]) -> String {
@@ -81,14 +100,14 @@ fn page(alike: &[&Term]) -> String {
         text += &format!("\nOptions\n{}", options(term, "  ", true));
     }
     if !term.settings.is_empty() {
-        text += "\nSettings\n";
+        text += "\nKeys\n";
         text.extend(term.settings.iter().map(setting));
     }
     let shown = |used: &Specimen| {
         let what = format!("{}{}", used.shows?, behind(", modelled on ", used.after.unwrap_or_default()));
         Some(hanging(&format!("  {}", used.scenario), 22, &what))
     };
-    text + &behind("\nShown by (`folkmoot new NAME`)\n", &once(used.iter().filter_map(shown)).concat())
+    text + &behind("\nExample scenarios (`folkmoot new NAME`)\n", &once(used.iter().filter_map(shown)).concat())
 }
 
 fn setting(term: &Term) -> String {
@@ -115,7 +134,7 @@ fn options(term: &Term, margin: &str, in_full: bool) -> String {
 /// The keys of a table that its form does not show.
 fn further(term: &Term) -> String {
     let keys: Vec<&str> = term.settings.iter().filter(|part| !part.required).map(|part| part.name.as_str()).collect();
-    if keys.is_empty() { String::new() } else { format!(" May have: {}.", keys.join(", ")) }
+    if keys.is_empty() { String::new() } else { format!(" Optional keys: {}.", keys.join(", ")) }
 }
 
 fn sentences(term: &Term) -> String {
@@ -182,5 +201,5 @@ fn hanging(head: &str, column: usize, said: &str) -> String {
 fn with_legend(text: String) -> String {
     let used = PLACEHOLDERS.iter().filter(|(name, ..)| text.contains(name));
     let legend: String = used.map(|(name, value, more)| hanging(&format!("  {name}"), 10, &format!("{value}, {more}"))).collect();
-    text.replace(" \n", "\n") + &behind("\nIn the place of\n", &legend)
+    text.replace(" \n", "\n") + &behind("\nPlaceholders\n", &legend)
 }

@@ -11,7 +11,8 @@ pub const METRICS: &[Metric] = &[
         better: Better::Down,
         topic: Topic::Power,
         is_headline: false,
-        definition: "Distance of what groups decided from the split that the scenario calls fair, 0 to 1; over runs, all are counted together.",
+        definition: "Distance between the groups' shares of decisive influence and the scenario's `fair` split, 0 to 1; \
+                     summaries pool all runs.",
         source: "total variation between shares of `decisive_share_<group>` and `[fair]`; in summary.csv pooled with a jackknife interval",
         value: Value::OfRun(|r| r.groups.imbalance()),
     },
@@ -22,7 +23,9 @@ pub const METRICS: &[Metric] = &[
         better: Better::Up,
         topic: Topic::Power,
         is_headline: false,
-        definition: "Fewest parties that pass a proposal while all others refuse and object, on the route that the most money is asked on, as it is in the end; of a panel that is drawn, so many of its members. No value for routes with several bodies, nor where the rule is no simple game.",
+        definition: "Fewest members who can pass a proposal against all others on the main route at the end of the run; for a \
+                     drawn panel, members of the panel. No value for routes with several bodies, or if the rule is not a \
+                     simple game.",
         source: "Srinivasan and Lee 2017",
         value: Value::SoFar(|r| Some(r.weights.fewest()[0]? as f64)),
     },
@@ -33,7 +36,7 @@ pub const METRICS: &[Metric] = &[
         better: Better::Up,
         topic: Topic::Power,
         is_headline: false,
-        definition: "Fewest parties that stop a proposal while all others agree, on the same route.",
+        definition: "Fewest members who can block a proposal on the main route when all others support it.",
         source: "Srinivasan and Lee 2017",
         value: Value::SoFar(|r| Some(r.weights.fewest()[1]? as f64)),
     },
@@ -44,7 +47,8 @@ pub const METRICS: &[Metric] = &[
         better: Better::Neither,
         topic: Topic::Power,
         is_headline: false,
-        definition: "Groups that can stop all work of all cells alone, by the rules, if everybody else takes part and wants it.",
+        definition: "Number of groups that can each block all work of all cells, even if everybody else takes part and \
+                     supports it.",
         source: "guides: power imbalances; where others judge objections, none stands by will alone",
         value: Value::SoFar(|r| r.weights.n_blockers.map(|count| count as f64)),
     },
@@ -55,7 +59,8 @@ pub const METRICS: &[Metric] = &[
         better: Better::Neither,
         topic: Topic::Power,
         is_headline: false,
-        definition: "Largest share of decisions in which a stage would have led elsewhere by some act of one party: another ballot, an objection, staying away.",
+        definition: "Largest share of decisions in which one member could have changed a stage's outcome by voting \
+                     differently, objecting or staying away.",
         source: "guides: power imbalances; one step, same state, its own proposals left out; an objection that others judge turns nothing",
         value: Value::OfRun(|r| r.share_of_decisions(r.society.pivotal.most())),
     },
@@ -66,7 +71,8 @@ pub const METRICS: &[Metric] = &[
         better: Better::Neither,
         topic: Topic::Health,
         is_headline: false,
-        definition: "How far being able to leave draws the course from the purpose towards the lead funder: 0 not at all, 1 all the way.",
+        definition: "How far the threat of exit pulls the organisation's position from its purpose to the lead funder: 0 not \
+                     at all, 1 completely.",
         source: "guides: accountability mismatches; paired with runs in which nobody leans, where `[leverage] measured = true`",
         value: Value::OfRun(|r| r.pull.mean()),
     },

@@ -13,7 +13,8 @@ pub const FAMILIES: &[Family] = &[
         better: Better::Down,
         topic: Topic::Speed,
         is_headline: false,
-        definition: "Median time from submission to decision of <kind> proposals; at dates: of those decided in the last 90 days.",
+        definition: "Median time from submission to decision of <kind> proposals; in a time series, of those decided in the \
+                     last 90 days.",
         source: "guides: decision bottlenecks",
         value: Value::Apart {
             run: |r, kind| median(delays(r).filter(|(l, _)| l.kind.idx() == kind).map(|(_, days)| days)),
@@ -30,7 +31,7 @@ pub const FAMILIES: &[Family] = &[
         better: Better::Neither,
         topic: Topic::Speed,
         is_headline: false,
-        definition: "Proposals of <kind> that left their route.",
+        definition: "Number of <kind> proposals decided, whatever the outcome.",
         source: "guides: decision bottlenecks",
         value: Value::SoFar(|r, kind| Some(f64::from(r.n_decisions_of[kind]))),
     },

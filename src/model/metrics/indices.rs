@@ -11,7 +11,8 @@ pub const METRICS: &[Metric] = &[
         better: Better::Down,
         topic: Topic::Power,
         is_headline: false,
-        definition: "Largest share of swings of one party by the rules of the route that the most money is asked on; no value for routes with several bodies.",
+        definition: "Largest normalised Banzhaf index of a member on the main route (the route on which the most money is \
+                     requested); no value for routes with several bodies.",
         source: "Banzhaf 1965; normalised, of those who object where silence carries",
         value: Value::SoFar(|r| r.weights.largest_indices().0),
     },
@@ -22,7 +23,8 @@ pub const METRICS: &[Metric] = &[
         better: Better::Down,
         topic: Topic::Power,
         is_headline: false,
-        definition: "Largest chance of one party to turn the result when seats join in random order, by the rules of the same route.",
+        definition: "Largest Shapley-Shubik index of a member on the main route: the probability of being pivotal when seats \
+                     join in random order.",
         source: "Shapley and Shubik 1954; of those who object where silence carries",
         value: Value::SoFar(|r| r.weights.largest_indices().1),
     },

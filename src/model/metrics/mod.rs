@@ -81,12 +81,12 @@ impl Topic {
     /// As people ask it.
     pub fn question(self) -> &'static str {
         match self {
-            Topic::Theft => "What was taken?",
-            Topic::Errors => "What went wrong in honest work?",
-            Topic::Speed => "How fast?",
+            Topic::Theft => "How much was stolen?",
+            Topic::Errors => "How often were honest proposals decided wrongly?",
+            Topic::Speed => "How fast were decisions?",
             Topic::Power => "Who holds power?",
-            Topic::Health => "Who takes part, and what is left?",
-            Topic::Quality => "How good were decisions, honest and dishonest together?",
+            Topic::Health => "Who takes part, and how much money is left?",
+            Topic::Quality => "How good were decisions on all proposals, honest and dishonest?",
         }
     }
 }

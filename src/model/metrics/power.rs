@@ -11,7 +11,8 @@ pub const METRICS: &[Metric] = &[
         better: Better::Down,
         topic: Topic::Power,
         is_headline: true,
-        definition: "Largest share of decisions in which a stage would have led elsewhere had one party stayed away.",
+        definition: "Largest share of decisions in which one member was decisive: a stage would have ended differently without \
+                     that member.",
         source: "guides: power imbalances; one step, same state, same dice, its own proposals left out",
         value: Value::OfRun(|r| r.share_of_decisions(r.society.decisive.most())),
     },
@@ -22,7 +23,8 @@ pub const METRICS: &[Metric] = &[
         better: Better::Down,
         topic: Topic::Power,
         is_headline: false,
-        definition: "Gini coefficient of voting weight in the last stage of the route that the most money is asked on.",
+        definition: "Gini coefficient of voting weight in the last stage of the main route (the route on which the most money \
+                     is requested).",
         source: "Gini 1912; population formula over those who hold a seat, zeros included",
         value: Value::SoFar(|r| Some(r.weights.concentration?.gini)),
     },
@@ -33,7 +35,8 @@ pub const METRICS: &[Metric] = &[
         better: Better::Down,
         topic: Topic::Power,
         is_headline: false,
-        definition: "Sum of squared shares of the same voting weight: 1/n when all are equal, 1 when one has all.",
+        definition: "Sum of squared voting-weight shares in the last stage of the main route: 1/n if all are equal, 1 if one \
+                     member has all.",
         source: "Hirschman 1964",
         value: Value::OfRun(|r| Some(r.weights.concentration?.hhi)),
     },
@@ -44,7 +47,7 @@ pub const METRICS: &[Metric] = &[
         better: Better::Down,
         topic: Topic::Power,
         is_headline: false,
-        definition: "Theil's T of the same voting weight, in nats.",
+        definition: "Theil's T index of voting weight in the last stage of the main route, in nats.",
         source: "Theil 1967",
         value: Value::OfRun(|r| Some(r.weights.concentration?.theil_t)),
     },
@@ -55,7 +58,8 @@ pub const METRICS: &[Metric] = &[
         better: Better::Down,
         topic: Topic::Power,
         is_headline: false,
-        definition: "How much would be lost if the funder who matters most left: at the date, and on average over dates.",
+        definition: "Share of planned spending that would be unfunded if the most important funder left; for a run, the mean \
+                     over reporting dates.",
         source: "guides: accountability mismatches; runway without it against the planning horizon",
         value: Value::Apart { run: |r| r.society.dependency(), at_date: |r| r.society.dependency_now },
     },

@@ -15,7 +15,7 @@ pub const METRICS: &[Metric] = &[
         better: Better::Down,
         topic: Topic::Quality,
         is_headline: false,
-        definition: "Harmful proposals carried out / harmful proposals submitted.",
+        definition: "Share of the harmful proposals submitted that were carried out.",
         source: "guides: context gaps",
         value: Value::SoFar(|r| harm_passed(r, |_| true)),
     },
@@ -26,7 +26,7 @@ pub const METRICS: &[Metric] = &[
         better: Better::Down,
         topic: Topic::Errors,
         is_headline: true,
-        definition: "Honest proposals that do harm and were carried out / honest proposals that do harm.",
+        definition: "Share of the honest but harmful proposals that were carried out.",
         source: "guides: context gaps",
         value: Value::OfRun(|r| harm_passed(r, |l| !l.adversary)),
     },
@@ -37,7 +37,7 @@ pub const METRICS: &[Metric] = &[
         better: Better::Down,
         topic: Topic::Theft,
         is_headline: true,
-        definition: "Dishonest requests that were paid / dishonest requests made; without those that do no harm.",
+        definition: "Share of the dishonest proposals that were paid, excluding harmless ones.",
         source: "guides: capture risk",
         value: Value::OfRun(|r| harm_passed(r, |l| l.adversary)),
     },
@@ -48,7 +48,7 @@ pub const METRICS: &[Metric] = &[
         better: Better::Down,
         topic: Topic::Quality,
         is_headline: false,
-        definition: "Harm carried out / harm submitted, by size of the harm.",
+        definition: "Share of the harmful proposals submitted that were carried out, weighted by the size of the harm.",
         source: "guides: context gaps",
         value: Value::OfRun(|r| {
             let harm = |l: &&History| l.harmful();
@@ -63,7 +63,7 @@ pub const METRICS: &[Metric] = &[
         better: Better::Down,
         topic: Topic::Errors,
         is_headline: true,
-        definition: "Good proposals that were stopped (rejected, lapsed, withdrawn after revision) / good proposals made.",
+        definition: "Share of the good proposals that were rejected, lapsed or were withdrawn after revision.",
         source: "guides: power imbalances",
         value: Value::SoFar(|r| share_that(r.settled().filter(|l| l.good()), History::stopped)),
     },
@@ -114,7 +114,8 @@ pub const METRICS: &[Metric] = &[
         better: Better::Up,
         topic: Topic::Quality,
         is_headline: false,
-        definition: "Right decisions less wrong ones, by size / all decisions but unfunded ones: 1 perfect, 0 a coin, -1 always wrong.",
+        definition: "Right minus wrong decisions, as a size-weighted share of all but unfunded ones: 1 perfect, 0 random, -1 \
+                     always wrong.",
         source: "guides: context gaps; normalised as voter satisfaction efficiency is, between a coin and the truth",
         value: Value::OfRun(|r| {
             let decided = || r.settled().filter(|l| l.judged());
@@ -129,7 +130,8 @@ pub const METRICS: &[Metric] = &[
         better: Better::Up,
         topic: Topic::Quality,
         is_headline: false,
-        definition: "Value of what was carried out: 0 is the better of approving and rejecting everything, 1 is perfect.",
+        definition: "Value of the proposals carried out, scaled so that 1 is perfect and 0 is the better of approving all and \
+                     rejecting all.",
         source: "skill score against a naive forecast (Murphy 1988)",
         value: Value::OfRun(|r| skill(r, |_| true)),
     },
@@ -140,7 +142,8 @@ pub const METRICS: &[Metric] = &[
         better: Better::Up,
         topic: Topic::Errors,
         is_headline: false,
-        definition: "The same without the proposals that an adversary chose.",
+        definition: "Value of the honest proposals carried out, scaled so that 1 is perfect and 0 is the better of approving \
+                     all and rejecting all.",
         source: "skill score against a naive forecast (Murphy 1988)",
         value: Value::OfRun(|r| skill(r, |l| !l.adversary)),
     },
@@ -151,7 +154,7 @@ pub const METRICS: &[Metric] = &[
         better: Better::Up,
         topic: Topic::Errors,
         is_headline: false,
-        definition: "Good proposals with more than median risk carried out / such proposals submitted.",
+        definition: "Share of the good proposals with above-median risk that were carried out.",
         source: "guides: risk mismatches",
         value: Value::OfRun(|r| share_that(r.settled().filter(|l| l.good() && l.risky), History::executed)),
     },

@@ -36,43 +36,43 @@ macro_rules! counts {
 }
 
 counts! {
-    /// Times that a proposal entered the stage after the warm-up: passed + stopped + lapsed + open. A revision or appeal enters anew.
+    /// Entries into the stage after the warm-up: passed + stopped + lapsed + open. A revision or appeal is a new entry.
     came_in,
-    /// Of them harmful to the purpose.
+    /// Entries of harmful proposals (negative true value).
     came_in_harmful,
-    /// Of them good for the purpose; a proposal that is worth exactly nothing is neither.
+    /// Entries of good proposals (positive true value); a proposal with a value of exactly 0 is neither good nor harmful.
     came_in_good,
-    /// Accepted here; later stages may still stop them.
+    /// Proposals that passed this stage; a later stage may still stop them.
     passed,
-    /// Of those passed, harmful ones.
+    /// Harmful proposals that passed this stage.
     passed_harmful,
-    /// Of those passed, good ones.
+    /// Good proposals that passed this stage.
     passed_good,
-    /// Stopped by somebody here; the route says whether they are then rejected, revised or passed up.
+    /// Proposals blocked at this stage; the route determines whether they are then rejected, revised or escalated.
     stopped,
-    /// Of those stopped, harmful ones.
+    /// Harmful proposals that were blocked at this stage.
     stopped_harmful,
-    /// Of those stopped, good ones.
+    /// Good proposals that were blocked at this stage.
     stopped_good,
-    /// Ended here without anybody having accepted or stopped them.
+    /// Proposals that left this stage without being passed or blocked.
     lapsed,
-    /// Of those lapsed, harmful ones.
+    /// Harmful proposals that lapsed at this stage.
     lapsed_harmful,
-    /// Of those lapsed, good ones.
+    /// Good proposals that lapsed at this stage.
     lapsed_good,
-    /// Still in the stage at the end of the run.
+    /// Proposals still in the stage at the end of the run.
     open,
-    /// Still waiting for their turn to enter it then (`at_a_time`, `one_per`); they have not come in.
+    /// Proposals still waiting to enter the stage at the end of the run (`at_a_time`, `one_per`); not counted as entries.
     queued,
-    /// Of those lapsed, for want of the quorum; without those on which enough voted, but no more for than against.
+    /// Lapsed proposals that missed the quorum; excludes those with enough turnout but no more votes for than against.
     missed_quorum,
-    /// Of those stopped, with more for than against, but short of the majority that the rule asks for.
+    /// Blocked proposals that had more votes for than against, but less than the required majority.
     missed_majority,
-    /// Of those lapsed, still undecided when `lapses_after` ran out.
+    /// Lapsed proposals that were still undecided when `lapses_after` ran out.
     expired,
-    /// Meetings of the deciding body for which something waited in this stage.
+    /// Meetings of the deciding body at which a proposal was waiting in this stage.
     meetings,
-    /// Of those meetings, without their quorum.
+    /// Meetings that missed their quorum while a proposal was waiting in this stage.
     meetings_inquorate,
 }
 

@@ -8,13 +8,13 @@ use folkmoot_base::units::Ratio;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// A kind of party.
+/// A type of member.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum Archetype {
-    /// Gives much and looks rarely.
+    /// Contributes much money and rarely reads proposals.
     HandsOffFunder,
-    /// Reads closely and fears what it does not know.
+    /// Reads closely and is averse to uncertainty.
     InstitutionalFunder,
     /// Shares the purpose and brings more than money.
     StrategicPartner,
@@ -27,7 +27,7 @@ pub enum Archetype {
     /// Does the work.
     #[default]
     CellMember,
-    /// One of many.
+    /// An ordinary member of a large community.
     CommunityMember,
 }
 

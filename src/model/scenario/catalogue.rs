@@ -17,14 +17,14 @@ pub static CATALOGUE: LazyLock<Term> = LazyLock::new(|| Term::of("", "", &SCHEMA
 
 /// What stands for a value in [`Term::forms`], a value that may take its place, and what else there is to know.
 pub const PLACEHOLDERS: [(&str, &str, &str); 8] = [
-    ("TEXT", "\"board\"", "a name or other words, in quotes"),
+    ("TEXT", "\"board\"", "a name or other text, in quotes"),
     ("COUNT", "3", "a whole number"),
-    ("NUMBER", "2_500", "or 0.4; \"major units\" of money are whole euros, dollars or the like"),
+    ("NUMBER", "2_500", "or 0.4; currency units are euros, dollars or the like, not cents"),
     ("SHARE", "\"2/3\"", "or \"40%\" or 0.4, compared exactly; a threshold can be strict: \"> 50%\""),
     ("TIME", "\"7 days\"", "or hours, weeks, months, years"),
-    ("RATE", "\"2 per month\"", "or \"1 per 90 days\", or a number a day"),
+    ("RATE", "\"2 per month\"", "or \"1 per 90 days\", or a number per day"),
     ("FLAG", "true", "or false"),
-    ("LAW", "{ lognormal = { median = 3_000, sigma = 0.6 } }", "drawn by chance: see `folkmoot rules law`"),
+    ("DISTRIBUTION", "{ lognormal = { median = 3_000, sigma = 0.6 } }", "see `folkmoot rules distribution`"),
 ];
 
 /// A key of a scenario file, or one of the options that a key has.
@@ -78,7 +78,7 @@ impl Term {
 
     /// Whether its options are the laws of chance, which are the same everywhere.
     pub fn is_random(&self) -> bool {
-        self.forms.iter().any(|form| form == "LAW")
+        self.forms.iter().any(|form| form == "DISTRIBUTION")
     }
 
     fn of(within: &str, name: &str, shape: &'static Value) -> Term {
@@ -131,7 +131,7 @@ impl Term {
         if way.of == Some("Archetype") {
             option.details = temperament(&way.shape["const"]).unwrap_or_default();
         }
-        let forms = if way.of == Some("LawTable") { vec!["LAW".to_owned()] } else { option.forms.clone() };
+        let forms = if way.of == Some("LawTable") { vec!["DISTRIBUTION".to_owned()] } else { option.forms.clone() };
         self.options.push(option);
         forms
     }

@@ -9,89 +9,95 @@ use folkmoot_base::written::Threshold;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// What a decision does with its cost, where no cell works for it.
+/// What the cost of a proposal is spent on, if no cell works on it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum Pays {
-    /// Nothing: the decision is the point.
+    /// Nothing: the decision pays out no money.
     #[default]
     Nothing,
-    /// It is divided among the cells' budgets, for what they decide alone.
+    /// The money is divided among the cells' own budgets.
     Budgets,
-    /// It buys something at once.
+    /// The money is spent on an immediate purchase.
     AtOnce,
     /// Work by a cell.
     #[serde(skip)]
     Work(CellId),
 }
 
-/// Money that a party pays in later.
+/// Instalments in which a member pays a pledge.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Tranches {
-    /// Equal payments, from 1; the first at the start.
+    /// Number of equal payments, from 1; the first is made at the start.
     pub count: u32,
-    /// Time between two of them, above 0.
+    /// Time between payments, above 0.
     pub every: Length,
 }
 
-/// Money that a cell decides on alone.
+/// Money that the cell may spend on its own authority.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Budget {
-    /// What the budget is filled up to, major units.
+    /// Amount that the budget is topped up to, in currency units.
     pub amount: Money,
-    /// Time between two fillings, above 0; the first at the start.
+    /// Time between top-ups, above 0; the first is at the start.
     pub every: Length,
 }
 
 with_defaults! {
-    /// What moves a party to leave, `F = S - distance |y - x|^2 - contagion L - waiting l`: its satisfaction, less the distance of the course,
-    /// contagion, and the loss from waiting.
+    /// Factors that lead a member to leave, `F = S - distance |y - x|^2 - contagion L - waiting l`: satisfaction, minus terms
+    /// for the distance from the organisation's position, recent departures, and the loss from waiting.
     pub struct Feelings {
-        /// Added to the worth of completed work in the eyes of somebody whose objection was overruled, unit of merit. Default: -0.5,
-        /// assumed.
+        /// Change in the perceived value of completed work for a member whose objection was overruled, in units of merit.
+        /// Default: -0.5, assumed.
         pub overruled: Number = Number(-0.5),
-        /// Taken off the worth of completed work per day from submission to decision, unit of merit. Default: 0.005, assumed.
+        /// Loss in the perceived value of completed work per day from submission to decision, in units of merit. Default: 0.005,
+        /// assumed.
         pub delay_per_day: NonNegative = NonNegative(0.005),
-        /// Weight of the squared distance between course and ideal. Default: 0.3, assumed.
+        /// Weight of the squared distance between the organisation's position and the member's preferred position. Default: 0.3,
+        /// assumed.
         pub distance: NonNegative = NonNegative(0.3),
-        /// Weight of the share of contributions that left lately. Default: 1, assumed.
+        /// Weight of the share of contributions that was recently withdrawn. Default: 1, assumed.
         pub contagion: NonNegative = NonNegative(1.0),
-        /// Weight of the share of the own payment that is lost by standing behind those who gave notice before. Default: 1, assumed.
+        /// Weight of the share of a member's payout that is lost by queueing behind members who gave notice earlier. Default: 1,
+        /// assumed.
         pub waiting: NonNegative = NonNegative(1.0),
         /// Mean time for which departures are remembered, above 0. Default: 30 days, assumed.
         pub memory: Length = Length::days(30),
     }
 
-    /// How people watch requests for money, and what being robbed does to them: five questions that a facilitator can answer. With a
-    /// `materiality` of 1 and all else 0 nobody looks more closely, suspects, tells, errs together or reacts.
+    /// How closely members check spending proposals and how they react to theft, as five questions that a facilitator can
+    /// answer. With `materiality` at 1 and the rest at 0, there is no extra scrutiny, suspicion, reporting, shared error or
+    /// reaction.
     #[derive(Copy)]
     pub struct Vigilance {
-        /// At what share of the money at hand do people make time for a request? Above 0, to 1; 1 for never. Default: 1%. Auditors call
-        /// 0.5 to 2 % of a year's expenses material.
+        /// At what share of the available money do members make extra time for a proposal? Above 0 and up to 1; 1 for never.
+        /// Default: 1%. Auditors call 0.5 to 2 % of a year's expenses material.
         pub materiality: Ratio = Ratio::percent(1),
-        /// How many proposals in a hundred do people expect to be dishonest? 0 to 1. Default: 2%, assumed; examiners guess that 5 % of
+        /// What share of proposals do members expect to be dishonest? 0 to 1. Default: 2%, assumed; examiners guess that 5 % of
         /// revenue is lost to fraud (ACFE 2024).
         pub suspicion: Ratio = Ratio::percent(2),
-        /// Does somebody who sees a theft tell others? Probability, 0 to 1. Default: 50%, assumed; 43 % of frauds come out by a tip (ACFE
-        /// 2024).
+        /// Does a member who notices a theft report it? Probability, 0 to 1. Default: 50%, assumed; 43 % of frauds are detected
+        /// through a tip (ACFE 2024).
         pub candour: Ratio = Ratio::percent(50),
-        /// How much of what readers get wrong do they get wrong together? Share of the variance of their errors, 0 to 1. Default: 10%,
-        /// assumed; the marks of two reviewers of a paper correlate at 0.34, mostly through what both know (Bornmann and others 2010).
+        /// How correlated are readers' errors? Share of the error variance that is common to all readers, 0 to 1. Default: 10%,
+        /// assumed; the marks of two reviewers of a paper correlate at 0.34, mostly through what both know (Bornmann and others
+        /// 2010).
         pub shared_error: Ratio = Ratio::percent(10),
-        /// How strongly do losses, and who caused them, move people, if 0 is not at all? Default: 1, assumed; gifts fall after a theft, more
-        /// after a larger one (Harris, Petrovits and Yetman 2023).
+        /// How strongly do members react to losses and to those who caused them? 0 for not at all. Default: 1, assumed; gifts
+        /// fall after a theft, more after a larger one (Harris, Petrovits and Yetman 2023).
         pub reaction: NonNegative = NonNegative(1.0),
     }
 
-    /// How being able to leave turns into influence on those who lead.
+    /// How the threat of leaving gives a funder influence over the leadership.
     pub struct Leverage {
-        /// How far the top-level cell leans towards a funder on whom it depends wholly, 0 to 1. Default: 30%, assumed.
+        /// How far the top-level cell shifts towards a funder on whom it depends completely, 0 to 1. Default: 30%, assumed.
         pub deference: Ratio = Ratio::percent(30),
-        /// How far ahead those who lead plan, above 0. Default: 180 days, assumed.
+        /// Planning horizon of the leadership, above 0. Default: 180 days, assumed.
         pub horizon: Length = Length::days(180),
-        /// Whether each run is run a second time with nobody leaning, for `funder_pull`; takes twice the time. Default: false.
+        /// Whether each run is repeated without deference to measure `funder_pull`; this doubles the running time. Default:
+        /// false.
         pub measured: bool = false,
     }
 }
@@ -126,16 +132,16 @@ pub struct Protest {
     pub rage_quit: Ticks,
 }
 
-/// When the organisation counts as captured; any of these will do. Each is reported apart.
+/// Conditions under which the organisation counts as captured. Any one is enough, and each is reported separately.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields, default)]
 pub struct CaptureConditions {
-    /// When a harmful proposal of the adversary's is executed. Default: false.
+    /// Captured when a harmful proposal of the adversary is carried out. Default: false.
     pub by_harm: bool,
-    /// When the adversary was decisive in a majority of the decisions of a period this long. Absent: never.
+    /// Captured when the adversary is decisive in a majority of the decisions in a period of this length. Absent: never.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub by_control: Option<Length>,
-    /// When on any day more than this share of the money paid in by then was diverted, 0 to 1. Absent: never.
+    /// Captured when, on any day, more than this share of the money paid in so far has been diverted, 0 to 1. Absent: never.
     #[serde(default, deserialize_with = "Threshold::read_exceeded", skip_serializing_if = "Option::is_none")]
     #[schemars(with = "Option<Threshold>")]
     pub drained_above: Option<Ratio>,

@@ -38,16 +38,17 @@ pub fn follow(
     }
 }
 
-/// How a silent vote follows the ballot of whom its owner trusts. Votes that go round in a circle are lost.
+/// How the weight of a member who does not vote follows the delegate's ballot. Weight delegated in a cycle is lost.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields, default)]
 pub struct Passing {
-    /// Hands that it may pass through, from 1; 1 where a delegate's own delegate does not count (Cosmos). Absent: any number.
+    /// Maximum length of a delegation chain, from 1; 1 means that delegates cannot delegate further (Cosmos). Absent: any
+    /// number.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub hops: Option<u32>,
-    /// Share of its weight that is left after each of them, 0 to 1. Default: 1.
+    /// Share of the weight that remains after each step of delegation, 0 to 1. Default: 1.
     pub keeps: Ratio,
-    /// Largest share of the electorate's weight that anybody carries with what it inherits. Absent: no cap.
+    /// Largest share of the electorate's weight that one member can cast, including delegated weight. Absent: no cap.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub cap: Option<Ratio>,
 }

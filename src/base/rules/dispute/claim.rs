@@ -21,34 +21,35 @@ use crate::written::Length;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// How often a claim is answered.
+/// How often a claim can be challenged.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum Answers {
-    /// Once, for as much as the claim; where a block leads says who is right (UMA's optimistic oracle).
+    /// Once, with a bond equal to the claim's; the stage that a block leads to settles the dispute (UMA's optimistic oracle).
     #[default]
     Once,
-    /// As often as somebody posts twice the last bond; what nobody outbids in time is right (Reality.eth).
+    /// Repeatedly, each time with twice the previous bond; the answer that is not outbid in time wins (Reality.eth).
     Doubling,
 }
 
-/// The proposer claims that it should pass and posts a bond, or it lapses; it passes unless a member who has read it and is against
-/// it posts a bond against it. Of those who want to answer the one with the most money does, one each day. Bonds are paid out when
-/// the stage ends; if it ends by an escalation, when it is known whether the proposal is accepted.
+/// The proposer posts a bond, or the proposal lapses. It passes unless a member who has read it and opposes it posts a
+/// counter-bond. Each day, the willing challenger with the most money responds. Bonds are paid out when the stage ends or, after
+/// an escalation, when the proposal is finally decided.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 #[schemars(rename = "Dispute")]
 pub struct Dispute<T = Ticks> {
-    /// Who may answer, from its own `purse`: a body, or `own_cell`.
+    /// Who may challenge, paying from their own `purse`: a body, or `own_cell`.
     pub body: String,
-    /// Money behind the claim, major units, above 0.
+    /// Bond that the proposer posts, in currency units, above 0.
     pub bond: Money,
-    /// How long an answer must stand, above 0.
+    /// Time for which an answer must remain unchallenged, above 0.
     pub window: T,
-    /// How often a claim is answered. Default: `once`.
+    /// How often a claim can be challenged. Default: `once`.
     #[serde(default)]
     pub answers: Answers,
-    /// What is kept, 0 to 1: of one bond where there is a dispute, and with `doubling` of every bond but the last. Default: 0.
+    /// Share of a bond that is kept as a fee, 0 to 1: of one bond in a dispute, and with `doubling` of every bond but the last.
+    /// Default: 0.
     #[serde(default = "nothing")]
     pub fee: Ratio,
     /// Answers that the fullest purse can pay for: a bound on how long it takes.

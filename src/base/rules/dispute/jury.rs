@@ -12,30 +12,30 @@ use crate::written::Length;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// A jury drawn by lot from a body. Whoever loses may appeal to a jury of twice as many and one, and pays for it: the proposer,
-/// or of the jurors who said no and of those who staked money against it whoever has most. All rounds are paid by how the last one
-/// ends: jurors who said otherwise, or nothing, lose their stake to those who said so.
+/// A jury drawn at random from a body. The losing side may pay for an appeal to a jury of twice the size plus one. The appellant
+/// is the proposer, or the richest of the jurors who voted no and the members who staked money against the proposal. The last
+/// round settles all rounds: jurors who disagreed with it or did not vote lose their stake to those who agreed.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 #[schemars(rename = "Jury")]
 pub struct Jury<T: Default = Ticks> {
-    /// Whom jurors are drawn from: a body, or `own_cell`.
+    /// Where jurors are drawn from: a body, or `own_cell`.
     pub body: String,
     /// How long a round takes at most, above 0.
     pub period: T,
     /// Jurors of the first round, from 1. Default: 3.
     #[serde(default = "three")]
     pub jurors: u32,
-    /// Appeals at most, from 0. Default: 0.
+    /// Maximum number of appeals, from 0. Default: 0.
     #[serde(default)]
     pub appeals: u8,
-    /// From a ruling to the round that an appeal leads to. Default: none.
+    /// Time from a ruling to the start of the appeal round. Default: none.
     #[serde(default)]
     pub appeal_takes: T,
-    /// Fee of each juror, major units, from the purse of the proposer and of those who appeal. Default: 0.
+    /// Fee of each juror, in currency units, from the purse of the proposer and of those who appeal. Default: 0.
     #[serde(default)]
     pub fee: Money,
-    /// What a juror puts at stake in a round, major units, as far as its purse goes. Default: 0.
+    /// Stake of each juror per round, in currency units, limited by the juror's `purse`. Default: 0.
     #[serde(default)]
     pub stake: Money,
 }

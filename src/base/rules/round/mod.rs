@@ -18,59 +18,66 @@ use crate::written::{Factor, Length, Threshold};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// Proposals wait for the end of the round under way and are then decided together. What is not chosen lapses; with
-/// `on_lapse = { revise = { at_most = 2, takes = "1 day" } }` it comes back in a later round.
+/// Proposals wait until the current funding round ends and are then decided together. Proposals that are not funded lapse; with
+/// `on_lapse = { revise = { at_most = 2, takes = "1 day" } }` they return in a later round.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 #[schemars(rename = "Round")]
 pub struct Round<T = Ticks> {
-    /// Who approves, scores or gives: a body, or `own_cell`. A drawn or elected body is a panel.
+    /// Who approves, scores or donates: a body, or `own_cell`. A drawn or elected body acts as a panel.
     pub body: String,
-    /// Length of a round, above 0; the first begins with the run. What comes on the morning that a round ends is in the next.
+    /// Length of a round, above 0; the first starts with the run. A proposal that arrives on the morning a round ends joins the
+    /// next round.
     pub every: T,
-    /// What a round gives at most, major units, and no more than is free in the pool; by matching, what it adds to the gifts.
+    /// Maximum payout of a round, in currency units, limited by the uncommitted pool; with matching, the amount added to
+    /// donations.
     pub budget: Money,
-    /// How it is shared out. Default: `greedy`.
+    /// How the budget is allocated. Default: `greedy`.
     #[serde(default)]
     pub by: Sharing,
-    /// What a seat's weight is read from. Default: `per_seat`.
+    /// Source of each seat's voting weight. Default: `per_seat`.
     #[serde(default)]
     pub weight: Basis,
-    /// How what is held becomes weight. Default: `linear`.
+    /// How holdings are converted into voting weight. Default: `linear`.
     #[serde(default, skip_serializing_if = "Curve::is_linear")]
     pub curve: Curve,
-    /// Share of all that is held beyond which a holding counts for nobody, 0 to 1; by matching, what one seat may give. Absent: no cap.
+    /// Cap on one holding, as a share of all holdings, 0 to 1; any excess carries no weight. With matching, it caps what one
+    /// seat may donate. Absent: no cap.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub cap: Option<Ratio>,
 }
 
-/// How a round is shared out. A proposal gets all that it asks for, or nothing.
+/// How a round's budget is allocated. A proposal is funded in full or not at all.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum Sharing {
-    /// The most approved first, as long as it fits.
+    /// Funds proposals in order of approval, as long as they fit the budget.
     #[default]
     Greedy,
-    /// Everybody who approves of anything has a part of the budget, and pays for what it approves of together with others.
+    /// Method of equal shares: each voter who approves any proposal gets a part of the budget, and supporters pay for a proposal
+    /// jointly.
     EqualShares,
-    /// The best scored first, as long as it fits: 1 for a ballot in favour, a half for an abstention, 0 for one against.
+    /// Funds proposals in order of score, as long as they fit the budget: a ballot in favour scores 1, an abstention 0.5, one
+    /// against 0.
     BestScores {
-        /// Mean score that it takes, 0 to 1.
+        /// Minimum mean score for funding, 0 to 1.
         #[serde(deserialize_with = "Threshold::read")]
         #[schemars(with = "Threshold")]
         least: Ratio,
     },
-    /// Gifts are matched by the square of the sum of their roots (quadratic funding); matches are scaled down to the budget.
+    /// Quadratic funding: donations are matched by the squared sum of their square roots, and matches are scaled down to the
+    /// budget.
     Quadratic {
-        /// What a seat gives in a round, major units for each vote of its weight, in equal parts to all that it approves of: with
-        /// `weight = "contribution"`, a share of what it pledged. The pool pays it.
+        /// Donation of a seat per round, in currency units per vote of its weight, split equally among the proposals it
+        /// approves; with `weight = "contribution"`, a share of its pledge. It is paid from the pool.
         gives: Factor,
     },
-    /// The same, but the more two people give to the same things, the less their agreement counts (pairwise-bounded).
+    /// Pairwise-bounded quadratic funding: the more two members donate to the same proposals, the less their donations are
+    /// matched.
     Pairwise {
-        /// As by `quadratic`.
+        /// Donation of a seat per round, in currency units per vote of its weight, as for `quadratic`.
         gives: Factor,
-        /// A pair draws at most twice this, major units, above 0.
+        /// A pair of donors attracts at most twice this amount in matching, in currency units, above 0.
         bound: Money,
     },
 }

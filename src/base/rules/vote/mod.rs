@@ -25,68 +25,68 @@ use crate::written::{Length, Threshold};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// Whether a ballot is for good.
+/// Whether a ballot is final.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum Ballots {
-    /// A ballot is for good.
+    /// Ballots are final.
     #[default]
     Keep,
-    /// Everybody who has voted looks again on the last day, and may vote otherwise (Aragon's vote replacement).
+    /// Each voter reconsiders on the last day and may change the ballot (Aragon's vote replacement).
     Replace,
 }
 
-/// Yes, no or abstain.
+/// Members vote yes, no or abstain; a proposal passes if it meets the quorum and the majority.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 #[schemars(rename = "Vote")]
 pub struct Vote<T: Default + PartialEq = Ticks> {
     /// Who votes: a body, or `own_cell`.
     pub body: String,
-    /// How long ballots are taken, above 0. Absent: at meetings only; the body must then meet.
+    /// Length of the voting period, above 0. Absent: at meetings only; the body must then meet.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub period: Option<T>,
-    /// What a seat's weight is read from. Default: `per_seat`.
+    /// Source of each seat's voting weight. Default: `per_seat`.
     #[serde(default)]
     pub weight: Basis,
-    /// How what is held becomes weight. Default: `linear`.
+    /// How holdings are converted into voting weight. Default: `linear`.
     #[serde(default, skip_serializing_if = "Curve::is_linear")]
     pub curve: Curve,
-    /// Share of all that is held beyond which a holding counts for nobody, 0 to 1. Absent: no cap.
+    /// Cap on one holding, as a share of all holdings, 0 to 1; any excess carries no weight. Absent: no cap.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub cap: Option<Ratio>,
-    /// What must take part. Default: `none`.
+    /// Participation needed for the vote to be valid. Default: `none`.
     #[serde(default)]
     pub quorum: Quorum,
     /// How a quorum that is a share becomes a number of votes. Default: `exact`.
     #[serde(default)]
     pub rounding: Rounding,
-    /// What carries. Default: `half`.
+    /// Majority needed to pass, once the quorum is met. Default: `half`.
     #[serde(default)]
     pub majority: Majority,
-    /// Ballots in favour that it takes besides, share of the electorate's weight, 0 to 1; reaching it is enough. Absent: none.
+    /// Additional requirement: ballots in favour must reach this share of the electorate's weight, 0 to 1. Absent: none.
     #[serde(default, deserialize_with = "Threshold::read", skip_serializing_if = "Option::is_none")]
     #[schemars(with = "Option<Threshold>")]
     pub approval: Option<Ratio>,
-    /// What may end it before its period has run out. Only final ballots count: neither delegated votes nor ballots that may be
+    /// When the vote may end before its period is over. Only final ballots count, not delegated votes or ballots that can be
     /// replaced. Default: `never`.
     #[serde(default, skip_serializing_if = "is_usual")]
     pub early: Early,
-    /// What may make it last longer than its period. Default: `never`.
+    /// When the vote is extended beyond its period. Default: `never`.
     #[serde(default, skip_serializing_if = "is_usual")]
     pub late: Late<T>,
     /// Whether a ballot may be replaced before the vote ends. Default: `keep`.
     #[serde(default, skip_serializing_if = "is_usual")]
     pub ballots: Ballots,
-    /// How those are represented who trust somebody and do not vote themselves. Absent: they are not.
+    /// How delegates vote for members who do not vote themselves. Absent: no delegation.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub delegation: Option<Passing>,
-    /// Adds the ballot "no with veto", and says how many of them defeat a proposal (Cosmos). A member vetoes what it would object to:
-    /// see its `theta`. Absent: there is no such ballot.
+    /// Adds the ballot "no with veto" and sets how many such ballots defeat a proposal (Cosmos). A member vetoes any proposal
+    /// that the member would object to: see `theta`. Absent: there is no such ballot.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub veto: Option<Veto>,
-    /// A confirmation period: it passes once quorum and majority have held this long without a break, which can be before or after its
-    /// period ends (OpenGov). Absent: none.
+    /// Confirmation period: a proposal passes once quorum and majority have held for this long without a break, which can be
+    /// before or after the voting period ends (OpenGov). Absent: none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub confirm: Option<T>,
     /// Thresholds that start higher and fall over time (OpenGov); needs `confirm`. Absent: they are constant.

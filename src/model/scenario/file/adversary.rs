@@ -8,29 +8,30 @@ use folkmoot_base::written::Length;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// Somebody who tries to capture the organisation.
+/// An attacker who tries to capture the organisation.
 #[derive(Clone, Debug, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct AdversaryFile {
-    /// Who works for it. They bring its proposals forward and let them pass.
+    /// Members who work for the adversary. They submit its proposals and support them.
     pub insiders: InsidersFile,
-    /// What it does, each move in its own time.
+    /// The moves of the attack, each with its own timing.
     pub plan: Vec<Move>,
-    /// The most that it may have laid out at any time, major units, at the `[prices]` of the scenario; what it steals does not add to
-    /// it. Absent: no limit.
+    /// Largest net outlay of the adversary at any time, in currency units at the scenario's `[prices]`; stolen money does not
+    /// add to the budget. Absent: no limit.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub budget: Option<Money>,
-    /// What kind of decision its proposals are. Default: `operational`.
+    /// Kind of decision under which the adversary submits its proposals. Default: `operational`.
     #[serde(default = "work::operational")]
     pub kind: String,
-    /// Merit of the cover of a hollow package, before what is diverted. Default: that of honest work, assumed.
+    /// Merit of the work that an inflated proposal uses as cover, before the loss from diverted money. Default: that of honest
+    /// work, assumed.
     #[serde(default = "work::merit")]
     pub merit: Law,
-    /// Risk of its proposals, from 0. Default: that of honest work, assumed.
+    /// Risk of the adversary's proposals, from 0. Default: that of honest work, assumed.
     #[serde(default = "work::risk")]
     pub risk: Law,
-    /// Mean time until diverted money is noticed where nobody tells of it. Above 0. Default: 1 year; half of the frauds that come out in
-    /// organisations do within 12 to 14 months (ACFE 2020, 2024).
+    /// Mean time until diverted money is discovered if nobody reports it. Above 0. Default: 1 year; half of the frauds detected
+    /// in organisations are detected within 12 to 14 months (ACFE 2020, 2024).
     #[serde(default = "days::<365>")]
     pub discovery: Length,
 }
@@ -49,12 +50,12 @@ impl AdversaryFile {
     }
 }
 
-/// Those who work for the adversary.
+/// The members who work for the adversary.
 #[derive(Clone, Debug, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct InsidersFile {
-    /// A group, or a cell.
+    /// Group or cell that the insiders belong to.
     pub group: String,
-    /// How many of it, from 1.
+    /// Number of insiders, from 1.
     pub seats: u32,
 }

@@ -33,32 +33,32 @@ impl Attention {
     }
 }
 
-/// A law with its parameters, in the unit of the quantity.
+/// A probability distribution with its parameters, in the unit of the quantity drawn.
 #[derive(serde::Deserialize, serde::Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 enum LawTable {
     /// Uniform between two bounds, `[low, high]`.
     Uniform([Number; 2]),
-    /// Normal.
+    /// Normal distribution.
     Normal {
         /// Mean.
         mean: Number,
         /// Standard deviation.
         sd: NonNegative,
     },
-    /// Log-normal.
+    /// Log-normal distribution.
     Lognormal {
         /// Median.
         median: Positive,
         /// Standard deviation of the logarithm.
         sigma: NonNegative,
     },
-    /// Exponential.
+    /// Exponential distribution.
     Exponential {
         /// Mean.
         mean: Positive,
     },
-    /// Pareto.
+    /// Pareto distribution.
     Pareto {
         /// Smallest value.
         min: Positive,
@@ -183,7 +183,7 @@ impl JsonSchema for Law {
     }
     fn json_schema(generator: &mut SchemaGenerator) -> Schema {
         let table = generator.subschema_for::<LawTable>();
-        json_schema!({ "description": "A number, or the law that it is drawn from.", "anyOf": [{ "type": "number" }, table] })
+        json_schema!({ "description": "A number, or a distribution to draw it from.", "anyOf": [{ "type": "number" }, table] })
     }
 }
 
@@ -193,6 +193,6 @@ impl JsonSchema for Attention {
     }
     fn json_schema(generator: &mut SchemaGenerator) -> Schema {
         let (rate, law) = (Rate::json_schema(generator), generator.subschema_for::<LawTable>());
-        json_schema!({ "description": "Items a day: a rate, a number or a law.", "anyOf": [rate, law] })
+        json_schema!({ "description": "Items per day: a rate, a number or a distribution.", "anyOf": [rate, law] })
     }
 }

@@ -28,7 +28,7 @@ use serde::{Deserialize, Serialize, Serializer};
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
-/// A Folkmoot scenario: people, what they own and want, and the rules by which they decide.
+/// A Folkmoot scenario: the members, their resources and preferences, and the rules by which they decide.
 #[derive(Clone, Debug, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 #[schemars(title = "Folkmoot scenario")]
@@ -37,132 +37,134 @@ pub struct ScenarioFile {
     pub schema: u32,
     /// The question that the scenario asks, in the author's words.
     pub question: String,
-    /// What people call this rule set, such as `Partners can object`. Absent: the name of the file.
+    /// Display name of this rule set, such as `Partners can object`. Absent: the name of the file.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub title: String,
-    /// The sign of its money, such as `€`. Absent: none.
+    /// Currency symbol, such as `€`. Absent: none.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub currency: String,
-    /// The rule that the question is about, as a path that `--set` takes, or a list of paths: `run` also says what happens without
-    /// it. Absent: about none.
+    /// The rule under study, as a path in the form that `--set` takes, or a list of paths: `run` also reports the results
+    /// without that rule. Absent: no such comparison.
     #[serde(default, deserialize_with = "paths::read", skip_serializing_if = "Vec::is_empty")]
     #[schemars(schema_with = "paths::schema")]
     pub without: Vec<String>,
     /// Length of a run, at most 10 million ticks.
     pub horizon: Length,
-    /// Length of a tick, above 0; every length of time in the file must be a whole number of ticks. Default: 1 day.
+    /// Length of a tick (one simulation step), above 0; every duration in the file must be a whole number of ticks. Default: 1
+    /// day.
     #[serde(default = "days::<1>")]
     pub tick: Length,
-    /// Time at the start that no metric looks at. Default: 0 days.
+    /// Initial period that is excluded from all metrics. Default: 0 days.
     #[serde(default = "days::<0>")]
     pub warm_up: Length,
-    /// Time between two reporting dates, above 0; the last day is one too. Dates times metrics go up to 200 000.
+    /// Time between reporting dates, above 0; the last day is also a reporting date. Dates times metrics may not exceed 200 000.
     /// Default: 7 days.
     #[serde(default = "days::<7>")]
     pub report_every: Length,
-    /// Replicates that a run makes, from 1 to 100 million. Default: 200; then a share is known to about 7 points either way.
+    /// Number of runs to simulate, from 1 to 100 million. Default: 200; this estimates a share to within about 7 percentage
+    /// points.
     #[serde(default = "replicates")]
     pub replicates: u32,
-    /// Root of all randomness, 0 to 2^64 - 1; above 2^63 - 1 as a string. Default: 1.
+    /// Seed of all random numbers, 0 to 2^64 - 1; write values above 2^63 - 1 as a string. Default: 1.
     #[serde(default = "seed")]
     pub seed: Seed,
-    /// Whether people are drawn anew in each replicate. Default: `per_replicate`.
+    /// Whether the members' random traits are redrawn for each run. Default: `per_replicate`.
     #[serde(default = "per_replicate")]
     pub draw_people: DrawPeople,
-    /// How long judging an objection takes where the judges do not meet. Default: 3 days, assumed.
+    /// Time needed to judge an objection if the judges hold no meetings. Default: 3 days, assumed.
     #[serde(default = "days::<3>")]
     pub judging: Length,
-    /// Groups and cells whose stakes define what is good. Default: all.
+    /// Groups and cells whose interests define which proposals are good. Default: all.
     #[serde(default)]
     pub constituents: Vec<String>,
-    /// What people call its groups, bodies, kinds of decision and stages, by their names here; a group of several in the plural:
-    /// `resident directors`. Absent: those names, `_` as a space.
+    /// Display names of groups, bodies, kinds of decision and stages, keyed by their names in this file; use the plural for a
+    /// group of several, as in `resident directors`. Absent: the names in this file, with `_` shown as a space.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub names: BTreeMap<String, String>,
-    /// Groups of parties, by name.
+    /// Groups of members, by name.
     #[serde(default)]
     pub people: ByName<GroupFile>,
-    /// Bodies that decide, by name.
+    /// Decision-making bodies, by name.
     #[serde(default)]
     pub bodies: ByName<BodyFile>,
-    /// Teams that work, by name; each also forms a body and a group of that name.
+    /// Teams that do the work, by name; each also forms a body and a group of that name.
     #[serde(default)]
     pub cells: ByName<CellFile>,
-    /// Streams of proposals that bodies bring forward, by name.
+    /// Streams of proposals that bodies submit, by name.
     #[serde(default)]
     pub proposals: ByName<ProposalsFile>,
     /// Kinds of decision, by name, with their routes.
     #[serde(default)]
     pub decisions: ByName<DecisionFile>,
-    /// Issue space, and how the organisation moves in it.
+    /// The issue space, and how the organisation's position moves in it.
     #[serde(default)]
     pub space: Space<Vec<Number>>,
-    /// How proposals are worth something, and how that is judged.
+    /// How proposals are valued and how members judge them.
     #[serde(default)]
     pub value: Value,
-    /// What governing costs in hours.
+    /// Time cost of governance, in hours.
     #[serde(default)]
     pub hours: Hours,
-    /// The right to leave with money. Absent: whoever leaves resigns, after 30 days, and takes nothing.
+    /// The right to leave and withdraw money. Absent: a departing member resigns after 30 days and takes nothing.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub exit: Option<Exit<Length>>,
-    /// How members protest, and what that holds back. Absent: they cannot.
+    /// How members can protest and thereby delay decisions. Absent: members cannot protest.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub protest: Option<ProtestFile>,
-    /// Reputation that work earns. Absent: nobody has any.
+    /// Reputation earned by completed work. Absent: nobody has any.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub reputation: Option<Reputation<Length>>,
-    /// What moves a party to leave.
+    /// Factors that lead a member to leave.
     #[serde(default)]
     pub feelings: Feelings,
-    /// How people watch requests for money, and what being robbed does to them.
+    /// How closely members check spending proposals, and how they react to theft.
     #[serde(default)]
     pub vigilance: Vigilance,
-    /// How being able to leave turns into influence.
+    /// How the threat of leaving gives a funder influence over the leadership.
     #[serde(default)]
     pub leverage: Leverage,
-    /// Somebody who tries to capture the organisation. Absent: everybody is honest.
+    /// An attacker who tries to capture the organisation. Absent: everybody is honest.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub adversary: Option<AdversaryFile>,
-    /// What attacking costs. Absent: the default of each price.
+    /// Costs of an attack. Absent: the default of each price.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub prices: Option<super::Prices>,
-    /// When the organisation counts as captured.
+    /// Conditions under which the organisation counts as captured.
     #[serde(default)]
     pub captured: CaptureConditions,
-    /// Split of power among groups and cells that is fair, shares that add up to 1; whoever is left out should have none.
-    /// Absent: equal shares.
+    /// The split of power among groups and cells that counts as fair, as shares that add up to 1; an omitted group has a share
+    /// of 0. Absent: equal shares.
     #[serde(default)]
     pub fair: ByName<Ratio>,
 }
 
-/// Whether people are drawn anew in each replicate.
+/// Whether the members' random traits are redrawn for each run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum DrawPeople {
-    /// Anew in each replicate.
+    /// Redrawn for each run.
     PerReplicate,
-    /// Once per seed: all replicates have the same people.
+    /// Drawn once per seed: all runs have the same members.
     Once,
 }
 
-/// Issue space: what the organisation does, what it is for, and how both move.
+/// The issue space: the organisation's position (what it does), its purpose (what it is for), and how both move.
 #[derive(Clone, Debug, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields, default, bound(deserialize = "P: Deserialize<'de>, Space<P>: Default"))]
 #[schemars(rename = "SpaceFile", bound = "P: JsonSchema + Serialize, Space<P>: Default")]
 pub struct Space<P = Point> {
-    /// Axes in use, 1 to 4. Default: 2.
+    /// Number of axes of the issue space, 1 to 4. Default: 2.
     pub axes: u32,
-    /// Where the course starts; axes left out are 0. Default: half a unit from the purpose, assumed.
+    /// Initial position of the organisation; omitted axes are 0. Default: half a unit from the purpose, assumed.
     pub course: P,
-    /// Where the purpose starts; axes left out are 0. Default: the origin.
+    /// Initial location of the purpose; omitted axes are 0. Default: the origin.
     pub purpose: P,
     /// Random walk of the purpose: standard deviation per axis and square root of a day. Default: 0.02, assumed.
     pub purpose_drift: NonNegative,
-    /// Share of the gap between the course and the proposer's position that work of reference cost closes, 0 to 1. Default: 8%,
-    /// assumed.
+    /// Share of the gap between the organisation's and the proposer's position that work of the reference cost closes, 0 to 1.
+    /// Default: 8%, assumed.
     pub step_share: Ratio,
-    /// Noise of a step of the course: standard deviation per axis. Default: 0.03, assumed.
+    /// Noise in each step of the organisation's position: standard deviation per axis. Default: 0.03, assumed.
     pub step_noise: NonNegative,
 }
 
@@ -202,30 +204,31 @@ macro_rules! with_defaults {
 pub(crate) use with_defaults;
 
 with_defaults! {
-    /// Worth and judgement of proposals. Merit is measured in standard deviations of honest merit.
+    /// How proposals are valued and judged. Merit is measured in standard deviations of the merit of honest proposals.
     pub struct Value {
         /// Variance of merit that readers expect, above 0. Default: 1.
         pub prior_variance: Positive = Positive(1.0),
         /// Loss of merit per share of the cost that is diverted. Default: 3.25, assumed.
         pub diversion_loss: NonNegative = NonNegative(3.25),
-        /// Cost of work of size 1, major units, above 0. Default: the median cost over all streams, weighted by their rates.
+        /// Cost of work of size 1, in currency units, above 0. Default: the median cost over all streams, weighted by their
+        /// rates.
         #[serde(skip_serializing_if = "Option::is_none")]
         pub reference_cost: Option<Positive> = None,
-        /// How fast trust follows the worth of completed work, 0 to 1 per completion. Default: 5%, assumed.
+        /// How fast trust adapts to the value of completed work, 0 to 1 per completion. Default: 5%, assumed.
         pub trust_rate: Ratio = Ratio::percent(5),
-        /// How strongly a proposal with an objection draws attention; 1 for not at all. Default: 2, assumed.
+        /// Factor by which an objection increases the attention that a proposal receives; 1 for no effect. Default: 2, assumed.
         pub alarm: Positive = Positive(2.0),
-        /// How clear a ground must be to a judge, unit of merit. Default: 0.25, assumed.
+        /// Standard of proof: how clear a ground for objection must be to a judge, in units of merit. Default: 0.25, assumed.
         pub proof: NonNegative = NonNegative(0.25),
     }
 
-    /// Hours that governing takes.
+    /// Hours that governance tasks take.
     pub struct Hours {
-        /// Reading a proposal. Default: 1, assumed.
+        /// Hours to read one proposal. Default: 1, assumed.
         pub reading: NonNegative = NonNegative(1.0),
-        /// Dealing with one item at a meeting, per attender. Default: 0.25, assumed.
+        /// Hours per attendee for one item at a meeting. Default: 0.25, assumed.
         pub item: NonNegative = NonNegative(0.25),
-        /// Casting a ballot or writing an objection. Default: 0.1, assumed.
+        /// Hours to cast a ballot or write an objection. Default: 0.1, assumed.
         pub ballot: NonNegative = NonNegative(0.1),
     }
 }

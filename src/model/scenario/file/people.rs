@@ -16,9 +16,9 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum BenefitsFrom {
-    /// Those of its own cell.
+    /// Proposals of the member's own cell.
     OwnCell,
-    /// All.
+    /// All proposals.
     Everything,
 }
 
@@ -26,7 +26,7 @@ pub enum BenefitsFrom {
 /// table each is absent where the archetype decides, in a run it is what stands behind `=>`.
 macro_rules! people {
     ({ $($own:tt)* } { $($of_run:tt)* } $($(#[$doc:meta])* $key:ident: $kind:ty => $meaning:ty,)*) => {
-        /// A group of like parties.
+        /// A group of similar members.
         #[derive(Clone, Debug, Default, Deserialize, Serialize, JsonSchema)]
         #[serde(deny_unknown_fields)]
         pub struct GroupFile {
@@ -86,30 +86,31 @@ macro_rules! people {
 
 people! {
     {
-        /// Kind of party; it fills what is not said here.
+        /// Type of member; it supplies defaults for the traits that are not set.
         pub archetype: Archetype,
-        /// Number of parties, from 1; a run has room for some millions in all. Needed unless `table` or `members` says it.
+        /// Number of members, from 1; a run can hold a few million in total. Required unless `table` or `members` lists them.
         #[serde(skip_serializing_if = "Option::is_none")]
         pub count: Option<u32>,
-        /// Bodies in which each party has a seat. Default: none.
+        /// Bodies in which each member of the group has a seat. Default: none.
         #[serde(default)]
         pub seats: Vec<String>,
-        /// Whom members trust to vote for them where a vote has a `delegation`; the first that fits counts. Default: nobody.
+        /// Whom members delegate to in votes that allow `delegation`; the first matching entry applies. Default: nobody.
         #[serde(default, skip_serializing_if = "Vec::is_empty")]
         pub trusts: Vec<Trust<String>>,
-        /// A CSV, `.xlsx` or `.ods` file beside the scenario with one row per party: columns `name`, `attention`, `context`, `theta`,
-        /// `pledge`, `tokens`, or the usual names of exports, such as `Balance`; an empty cell falls back to the group.
+        /// A CSV, `.xlsx` or `.ods` file next to the scenario, with one row per member. Columns are `name`, `attention`,
+        /// `context`, `theta`, `pledge` and `tokens`, or common export headings such as `Balance`; an empty cell takes the
+        /// group's value.
         #[serde(skip_serializing_if = "Option::is_none")]
         pub table: Option<String>,
-        /// What the `table` calls its columns, as in `columns = { tokens = "Balance" }`; `"none"` reads no such column. Absent: they are
-        /// recognised by their names.
+        /// Column headings of the `table`, as in `columns = { tokens = "Balance" }`; `"none"` ignores a column. Absent: columns
+        /// are recognised by their headings.
         #[serde(skip_serializing_if = "Option::is_none")]
         pub columns: Option<ColumnsFile>,
-        /// Its parties one by one, as a `table` would have them.
+        /// The individual members, listed inline with the same fields as a `table`.
         #[serde(default, skip_serializing_if = "Vec::is_empty")]
         pub members: Vec<MemberFile>,
-        /// Digits behind the point of one token where the rows tell tokens in their smallest unit, as registers of tokens do
-        /// (often 18): whole numbers of any length. Absent: they tell votes.
+        /// Decimal places of one token (often 18), if the rows give balances in the token's smallest unit, as whole numbers of
+        /// any length. Absent: balances are in votes.
         #[serde(skip_serializing_if = "Option::is_none")]
         pub decimals: Option<u32>,
     }
@@ -127,21 +128,22 @@ people! {
         /// What a table says of each member; empty without a table, else one per party.
         pub members: Vec<Member>,
     }
-    /// How many proposals a member reads, in all bodies together; a plain number is per day. Also a rate (`"1 item per week"`), or drawn
-    /// by chance. Default: the archetype's, assumed.
+    /// Number of proposals that a member reads, across all bodies: a number per day, a rate (`"1 item per week"`) or a
+    /// distribution. Default: the archetype's, assumed.
     attention: Attention => Distribution,
-    /// Probability that a member takes part, 0 to 1: within a period or window, however long and whatever is at stake, in place
-    /// of `attention`; at a meeting, in place of its `attendance`, unless the body is elected. Whoever proposes takes part before a
-    /// deadline in any case. Absent: it follows from those two.
+    /// Probability that a member takes part, 0 to 1. In a voting period or objection window it replaces `attention`, whatever
+    /// the length or the stakes; at a meeting it replaces `attendance`, unless the body is elected. The proposer always takes
+    /// part before a deadline. Absent: participation follows from `attention` and `attendance`.
     turnout: Ratio => Option<Ratio>,
-    /// Whether attention is per item instead of shared among the open items. Default: false.
+    /// Whether `attention` applies to each open proposal separately instead of being shared among them. Default: false.
     alone: bool => bool,
-    /// How much a member knows of what is proposed, from 0 (nothing) to 1 (all). Default: the archetype's, assumed.
+    /// How much a member knows about the subject of proposals, from 0 (nothing) to 1 (everything). Default: the archetype's,
+    /// assumed.
     context: Law => Distribution,
     /// How bad a proposal must look before a member objects, in standard deviations of merit. Default: the
     /// archetype's, assumed.
     theta: Law => Distribution,
-    /// How far from zero a judgement must be before a member takes a side, unit of merit. Default: 0, assumed.
+    /// How far from zero a member's judgement must be before the member takes a side, in units of merit. Default: 0, assumed.
     tolerance: NonNegative => f64,
     /// Ambiguity aversion, no unit, from 0. Default: the archetype's, assumed.
     alpha: NonNegative => f64,
@@ -149,48 +151,48 @@ people! {
     rho: NonNegative => f64,
     /// How much a member cares which direction the organisation takes, no unit, from 0. Default: the archetype's, assumed.
     stake: NonNegative => f64,
-    /// What a proposal is worth to the member beyond the purpose, unit of merit. Default: the archetype's, assumed.
+    /// Private benefit that a proposal brings the member, in addition to its value for the purpose, in units of merit. Default:
+    /// the archetype's, assumed.
     own_benefit: Number => f64,
     /// Whose proposals bring a member its `own_benefit`. Default: `everything` for a core team member, else `own_cell`.
     benefits_from: BenefitsFrom => BenefitsFrom,
-    /// Mean of each axis of the ideal point, relative to the purpose at the start; axes left out are 0. Default: 0.
+    /// Mean of the members' preferred position on each axis, relative to the initial purpose; omitted axes are 0. Default: 0.
     ideal: Vec<Number> => Point,
-    /// Standard deviation of each axis of the ideal point. Default: 0.25, assumed.
+    /// Standard deviation of the members' preferred position on each axis. Default: 0.25, assumed.
     ideal_spread: NonNegative => f64,
-    /// Merit expected of a proposal before reading it. Absent: the mean of what is submitted.
+    /// Merit that a member expects of a proposal before reading it. Absent: the mean merit of submitted proposals.
     trust: Number => Option<f64>,
-    /// Level of satisfaction, less what weighs against staying, below which a member leaves, unit of merit. Default: the
-    /// archetype's, assumed.
+    /// A member leaves when satisfaction, minus the reasons to leave in `[feelings]`, falls below this level, in units of merit.
+    /// Default: the archetype's, assumed.
     exit_threshold: Law => Distribution,
-    /// How fast satisfaction follows what happens, 0 to 1 per completed piece of work. Default: the archetype's,
-    /// assumed.
+    /// How fast satisfaction adapts to outcomes, 0 to 1 per completed piece of work. Default: the archetype's, assumed.
     omega: Ratio => f64,
-    /// Level below which a member keeps the next tranche, unit of merit. Default: the mean exit threshold plus 0.1,
-    /// assumed.
+    /// Level of satisfaction below which a member withholds the next instalment, in units of merit. Default: the mean exit
+    /// threshold plus 0.1, assumed.
     renewal: Number => f64,
-    /// Money that each party pledges, major units. Default: 0.
+    /// Money that each member pledges, in currency units. Default: 0.
     pledge: Law => Distribution,
-    /// When the pledge is paid in. Absent: all of it at the start.
+    /// Instalments in which the pledge is paid. Absent: all of it at the start.
     tranches: Tranches => Option<Tranches>,
-    /// Cell that the money is for first, where exits are `charged = "earmarked"`. Absent: for all.
+    /// Cell that has first call on the member's money, if `[exit]` has `charged = "earmarked"`. Absent: no earmark.
     earmark: String => Option<CellId>,
-    /// Voting tokens, votes. Default: 0.
+    /// Voting tokens that each member holds, in votes. Default: 0.
     tokens: Law => Distribution,
-    /// Money of its own that a member may stake in disputes and on objections, major units. Default: 0.
+    /// Private money that a member can stake in disputes and on objections, in currency units. Default: 0.
     purse: NonNegative => Money,
 }
 
-/// Whom members of a group trust: some of them, each somebody drawn from a group.
+/// A delegation: a share of the group's members each delegate to a randomly drawn member of a group.
 #[derive(Clone, Debug, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 #[schemars(rename = "TrustFile")]
 pub struct Trust<G = GroupId> {
-    /// Group of those who are trusted; another, or the same.
+    /// Group from which delegates are drawn; it may be the members' own group.
     pub to: G,
-    /// Share of the members that trust somebody, 0 to 1. Default: 1.
+    /// Share of the members who delegate, 0 to 1. Default: 1.
     #[serde(default = "percent::<100>")]
     pub share: Ratio,
-    /// Kinds of decision. Default: all.
+    /// Kinds of decision that the delegation covers. Default: all.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub kinds: Vec<String>,
 }
@@ -213,25 +215,25 @@ pub struct ColumnsFile {
     pub tokens: Option<String>,
 }
 
-/// One party of a group.
+/// One member of a group.
 #[derive(Clone, Debug, Default, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct MemberFile {
-    /// Name, for traces.
+    /// Name of the member, shown in traces.
     pub name: String,
-    /// Items read: a rate, or a number a day. Absent: the group's.
+    /// Number of proposals that this member reads: a rate, or a number per day. Absent: the group's.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub attention: Option<Attention>,
-    /// Context, 0 to 1. Absent: the group's.
+    /// How much this member knows about the subject of proposals, 0 to 1. Absent: the group's.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub context: Option<Ratio>,
-    /// How bad a proposal must look before this member objects, unit of merit. Absent: the group's.
+    /// How bad a proposal must look before this member objects, in units of merit. Absent: the group's.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub theta: Option<Number>,
-    /// Money pledged, major units. Absent: the group's.
+    /// Money pledged, in currency units. Absent: the group's.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub pledge: Option<NonNegative>,
-    /// Voting tokens, votes, or in the unit of the group's `decimals`; a text where it is too long for a number. Absent: the
+    /// Voting tokens, in votes or in the unit set by the group's `decimals`; write a very long number as a string. Absent: the
     /// group's.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub tokens: Option<TokenAmount>,

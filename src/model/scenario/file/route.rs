@@ -10,42 +10,44 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Debug, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct DecisionFile {
-    /// Bodies and cells whose members may bring it. Absent: everybody's.
+    /// Bodies and cells whose members may submit this kind of proposal. Absent: all members may.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub brought_by: Vec<String>,
-    /// Requests of one member that may be in the route at a time, from 1; further ones wait. Absent: any number.
+    /// Maximum number of open proposals per member on this route, from 1; further proposals wait. Absent: any number.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub open_at_most: Option<u32>,
-    /// How long a member's requests wait after one of them was stopped, above 0. Absent: not at all.
+    /// Time that a member must wait to propose again after a proposal was stopped, above 0. Absent: no wait.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub again_after: Option<Length>,
-    /// Tokens that must stand behind a request when it is made and when it is carried out; for honest work any holder of so many
-    /// stands in. Absent: none.
+    /// Tokens that must back a proposal both when it is submitted and when it is carried out; any holder of that many tokens can
+    /// sponsor an honest proposal. Absent: none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub holding: Option<Weight>,
-    /// Whether a member whose theft has come out may ask no more; what it has asked for is void. Default: false.
+    /// Whether a member whose theft is discovered is barred from proposing; that member's pending proposals become void.
+    /// Default: false.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub bars_thieves: bool,
-    /// `false`: no money can be paid by it, so none can be stolen. Absent: it can.
+    /// Whether this kind of decision can pay out money; if `false`, nothing can be stolen through it. Absent: it can.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub moves_money: Option<bool>,
-    /// Its stages. A proposal passes through every stage that applies to it, in this order, and is accepted once it has passed them all.
+    /// The stages of this kind of decision. A proposal goes through every stage that applies to it, in order, and is accepted
+    /// once it has passed them all.
     pub route: Vec<StageFile>,
 }
 
 macro_rules! stages {
     ($($(#[$doc:meta])* $key:ident: $rule:ident,)*) => {
-        /// One stage: exactly one of the mechanisms, who decides by it, and where its endings lead.
+        /// One stage of a route: exactly one decision rule, the body that applies it, and what follows each outcome.
         #[derive(Clone, Debug, Deserialize, Serialize, JsonSchema)]
         #[serde(deny_unknown_fields)]
         pub struct StageFile {
-            /// Name, unique in the route. Default: the mechanism's key.
+            /// Name of the stage, unique within the route. Default: the mechanism's key.
             #[serde(skip_serializing_if = "Option::is_none")]
             pub name: Option<String>,
-            /// When it applies. Absent: always.
+            /// Range of costs for which the stage applies. Absent: always.
             #[serde(default, skip_serializing_if = "WhenFile::is_empty")]
             pub when: WhenFile,
-            /// `escalated`: entered by an escalation only, never in order.
+            /// `escalated`: the stage is entered only by escalation, and is otherwise skipped.
             #[serde(skip_serializing_if = "Option::is_none")]
             pub only: Option<OnlyFile>,
             $(
@@ -53,34 +55,37 @@ macro_rules! stages {
                 #[serde(skip_serializing_if = "Option::is_none")]
                 pub $key: Option<<rules::$rule as Resolve>::Written>,
             )*
-            /// `meeting`: ballots are cast at the body's meetings only. `any_day`: as soon as a member has read it. Absent: at meetings in a
-            /// `consent`, a `council` or a `vote` without a `period` if the body meets, else on any day.
+            /// When ballots are cast: `meeting` for the body's meetings only, `any_day` for as soon as a member has read the
+            /// proposal. Absent: at meetings in a `consent`, a `council` or a `vote` without a `period` if the body meets, else
+            /// on any day.
             #[serde(skip_serializing_if = "Option::is_none")]
             pub at: Option<AtFile>,
-            /// `proposer`: the proposer's seat stays out. Absent: it takes part.
+            /// `proposer`: the proposer is excluded from this stage. Absent: the proposer takes part.
             #[serde(skip_serializing_if = "Option::is_none")]
             pub recuse: Option<RecuseFile>,
-            /// Proposals that are in it at the same time, from 1; others of the same kind wait in order. Absent: any number.
+            /// Maximum number of proposals in the stage at once, from 1; others of the same kind queue in order. Absent: any
+            /// number.
             #[serde(skip_serializing_if = "Option::is_none")]
             pub at_a_time: Option<u32>,
-            /// One proposal enters it in each period of this length, above 0, from the period after it came on (Moloch's pipeline).
-            /// Absent: all enter at once.
+            /// Admits one proposal per period of this length, above 0, starting with the period after its arrival (Moloch's
+            /// pipeline). Absent: all enter at once.
             #[serde(skip_serializing_if = "Option::is_none")]
             pub one_per: Option<Length>,
-            /// A stage still open after this long lapses, above 0. Absent: never.
+            /// A proposal that is still undecided after this time in the stage lapses, above 0. Absent: never.
             #[serde(skip_serializing_if = "Option::is_none")]
             pub lapses_after: Option<Length>,
-            /// How long judging an objection takes. Absent: until the judges' next meeting, or the scenario's `judging` if they do not
-            /// meet.
+            /// Time needed to judge an objection. Absent: until the judges' next meeting, or the scenario's `judging` if they do
+            /// not meet.
             #[serde(skip_serializing_if = "Option::is_none")]
             pub judging: Option<Length>,
-            /// After acceptance. Default: `continue`.
+            /// What happens when a proposal passes the stage. Default: `continue`.
             #[serde(default = "on_pass")]
             pub on_pass: NextFile,
-            /// After a block: somebody stopped it. Default: `reject`.
+            /// What happens when a proposal is blocked: voted down, vetoed or stopped by objections. Default: `reject`.
             #[serde(default = "on_stop")]
             pub on_block: NextFile,
-            /// After a lapse: nobody stopped it, but a quorum was missed or time ran out. Default: `reject`.
+            /// What happens when a proposal lapses: nobody blocked it, but a quorum was missed or time ran out. Default:
+            /// `reject`.
             #[serde(default = "on_stop")]
             pub on_lapse: NextFile,
         }
@@ -109,14 +114,14 @@ macro_rules! stages {
 
 folkmoot_base::mechanisms!(stages);
 
-/// When a stage applies.
+/// Range of costs for which the stage applies.
 #[derive(Clone, Debug, Default, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct WhenFile {
-    /// To costs above this, major units; a cost equal to it is out.
+    /// The stage applies to costs strictly above this amount, in currency units.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub cost_above: Option<Money>,
-    /// To costs up to this, major units; a cost equal to it is in.
+    /// The stage applies to costs up to and including this amount, in currency units.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub cost_at_most: Option<Money>,
 }
@@ -131,7 +136,7 @@ impl WhenFile {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum OnlyFile {
-    /// By an escalation only.
+    /// Only by escalation from another stage.
     Escalated,
 }
 
@@ -145,32 +150,32 @@ pub enum AtFile {
     AnyDay,
 }
 
-/// Whose seat stays out.
+/// Who is excluded from a stage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum RecuseFile {
-    /// The proposer's.
+    /// The proposer.
     Proposer,
 }
 
-/// Where an ending leads.
+/// What happens to a proposal after a stage.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum NextFile {
-    /// To the next stage that applies to it; accepted if none is left.
+    /// The proposal goes to the next applicable stage, or is accepted if there is none.
     Continue,
-    /// Out of the route.
+    /// The proposal is rejected.
     Reject,
-    /// To the named stage, whatever its guard says.
+    /// The proposal goes to the named stage, regardless of that stage's `when`.
     Escalate(String),
-    /// Back to the proposer, who comes back to the same stage.
+    /// The proposer revises the proposal and resubmits it to the same stage.
     Revise {
         /// Revisions allowed over the whole route, from 1.
         at_most: u8,
         /// How long a revision takes.
         takes: Length,
-        /// How long the last of them takes: a pause before the last attempt (Optimism's after the third veto). Absent: as long as the
-        /// others.
+        /// How long the last revision takes, for a pause before the final attempt (as in Optimism after the third veto). Absent:
+        /// as long as the others.
         #[serde(skip_serializing_if = "Option::is_none")]
         last: Option<Length>,
     },

@@ -11,36 +11,36 @@ use folkmoot_base::written::{Length, NonNegative, Positive, Rate, Threshold};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// A body that decides. Groups take seats in it by their key `seats`.
+/// A decision-making body. A group joins it by listing it under `seats`.
 #[derive(Clone, Debug, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct BodyFile {
-    /// What it is. No rule depends on it, but a `top_level_cell` leans towards funders, and in a `community` an accusation does not
-    /// stick to a proposer.
+    /// Type of body. No rule depends on it, but a `top_level_cell` defers to funders, and in a `community` an accusation has no
+    /// lasting effect on a proposer.
     pub kind: BodyKind,
-    /// When it meets. Absent: it does not.
+    /// The body's meeting schedule. Absent: it holds no meetings.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub meets: Option<Meetings<Length>>,
-    /// How its votes are shared out among the groups that sit in it. Absent: every seat counts by itself.
+    /// How the body's votes are divided among the groups that sit in it. Absent: every seat counts by itself.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub federation: Option<Federation<ByName<Ratio>>>,
-    /// A panel of its members that is drawn for every proposal. Absent: all of them sit.
+    /// Sortition: a panel is drawn at random from the body's members for each proposal. Absent: all members sit.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub drawn: Option<DrawnFile>,
-    /// Who of its members hold a seat, by election. Absent: all of them do.
+    /// Elections that determine which of the body's members hold a seat. Absent: all members hold one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub elected: Option<Election<String, Length>>,
 }
 
-/// A panel that is drawn from the body's members anew for every proposal, everybody with the same chance.
+/// A panel drawn from the body's members for each proposal, each member with equal probability.
 #[derive(Clone, Debug, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct DrawnFile {
-    /// Seats of the panel, from 1. With fewer members all of them sit.
+    /// Seats on the panel, from 1. If the body has fewer members, all of them sit.
     pub seats: u32,
 }
 
-/// A body's meetings. What somebody who attends has not read is read there, and taken out of the days that follow.
+/// A body's meetings. Attendees read unread proposals at the meeting, which uses up their attention for the following days.
 // They fall on ticks `every - 1`, `2 * every - 1` and so on.
 #[derive(Clone, Debug, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
@@ -51,7 +51,7 @@ pub struct Meetings<T = Ticks> {
     /// Probability that a member attends, 0 to 1. Default: 1.
     #[serde(default = "percent::<100>")]
     pub attendance: Ratio,
-    /// Items that a meeting can deal with, from 1. Absent: all.
+    /// Maximum number of items per meeting, from 1. Absent: no limit.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub slots: Option<u32>,
     /// Share of the seats that must attend, 0 to 1; meeting it exactly is enough. Absent: none.
@@ -60,41 +60,41 @@ pub struct Meetings<T = Ticks> {
     pub quorum: Option<Ratio>,
 }
 
-/// A team that works.
+/// A team that proposes and carries out work.
 #[derive(Clone, Debug, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct CellFile {
-    /// Number of members, from 1; ten and more are too many for one team.
+    /// Number of members, from 1; ten or more is too many for one team.
     pub members: u32,
-    /// Kind of party that its members are. Default: `cell_member`.
+    /// Type of the cell's members. Default: `cell_member`.
     #[serde(default)]
     pub archetype: Archetype,
-    /// What is different about its members.
+    /// Traits of the cell's members that differ from their archetype.
     #[serde(default)]
     pub people: Traits,
-    /// The work that it proposes. Absent: it proposes none.
+    /// The work that the cell proposes. Absent: it proposes none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub work: Option<WorkFile>,
-    /// When its own body meets. Absent: it does not, its members are always at hand.
+    /// Meeting schedule of the cell's own body. Absent: it holds no meetings, and its members are always available.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub meets: Option<Meetings<Length>>,
-    /// Money per member and day of work, major units, above 0. Default: 150, assumed.
+    /// Money per member and day of work, in currency units, above 0. Default: 150, assumed.
     #[serde(default = "day_rate")]
     pub day_rate: Positive,
-    /// Speed of work relative to a person-day a member and day, above 0. Default: 1.
+    /// Productivity: person-days of work completed per member per day, above 0. Default: 1.
     #[serde(default = "one")]
     pub skill: Positive,
-    /// Random walk of its position: standard deviation per axis and square root of a day. Default: 0.03, assumed.
+    /// Random walk of the cell's position: standard deviation per axis and square root of a day. Default: 0.03, assumed.
     #[serde(default = "drift")]
     pub drift: NonNegative,
-    /// Share of its distance to the purpose that it goes back whenever somebody outside the cell has a say on its work, 0 to 1.
+    /// Share of its distance from the purpose that the cell moves back whenever an outsider has a say on its work, 0 to 1.
     /// Default: 15%, assumed.
     #[serde(default = "percent::<15>")]
     pub pull_back: Ratio,
-    /// Money that it decides on alone. Absent: none.
+    /// Money that the cell may spend on its own authority. Absent: none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub budget: Option<Budget>,
-    /// What moves its motivation.
+    /// Factors that change the cell's motivation.
     #[serde(default)]
     pub motivation: Motivation,
 }
@@ -103,74 +103,77 @@ pub struct CellFile {
 #[derive(Clone, Debug, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct WorkFile {
-    /// How often an idea arises, a Poisson stream: `"2 per month"`, or a number a day.
+    /// Rate at which ideas for proposals arise, as a Poisson process: `"2 per month"`, or a number per day.
     pub arrivals: Rate,
-    /// Cost, major units.
+    /// Cost of a proposal, in currency units.
     pub size: Law,
-    /// What kind of decision it is. Default: `operational`.
+    /// Kind of decision under which the proposals are submitted. Default: `operational`.
     #[serde(default = "operational")]
     pub kind: String,
     /// Merit, in standard deviations of honest merit. Default: normal with mean 0.5 and deviation 1, assumed: about a third of
     /// the ideas then do harm, and a fifth of what a selective proposer submits.
     #[serde(default = "merit")]
     pub merit: Law,
-    /// Risk, from 0. Default: exponential with mean 0.3, assumed.
+    /// Risk of a proposal, from 0. Default: exponential with mean 0.3, assumed.
     #[serde(default = "risk")]
     pub risk: Law,
-    /// Whether the proposer keeps back what it does not like itself. Default: true.
+    /// Whether a proposer withholds ideas that the proposer judges to be bad. Default: true.
     #[serde(default = "yes")]
     pub selective: bool,
-    /// Whether the proposer shades course and cost to the acceptance that the stream has met. Default: false.
+    /// Whether proposers adjust a proposal's position and cost to how often earlier proposals of this stream were accepted.
+    /// Default: false.
     #[serde(default)]
     pub anticipates: bool,
 }
 
-/// A stream of proposals that a body brings forward; no cell works for them.
+/// A stream of proposals that a body submits and that need no work by a cell.
 #[derive(Clone, Debug, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct ProposalsFile {
-    /// Whose members bring them forward.
+    /// Body whose members submit the proposals.
     pub body: String,
-    /// What kind of decision they are.
+    /// Kind of decision under which the proposals are submitted.
     pub kind: String,
-    /// What their cost pays for. Default: `nothing`.
+    /// What the cost of an accepted proposal is spent on. Default: `nothing`.
     #[serde(default)]
     pub pays: Pays,
-    /// How often one arises, a Poisson stream: `"2 per month"`, or a number a day.
+    /// Rate at which ideas for proposals arise, as a Poisson process: `"2 per month"`, or a number per day.
     pub arrivals: Rate,
-    /// Cost, major units.
+    /// Cost of a proposal, in currency units.
     pub size: Law,
     /// Merit, in standard deviations of honest merit. Default: normal with mean 0.5 and deviation 1, assumed.
     #[serde(default = "merit")]
     pub merit: Law,
-    /// Risk, from 0. Default: exponential with mean 0.3, assumed.
+    /// Risk of a proposal, from 0. Default: exponential with mean 0.3, assumed.
     #[serde(default = "risk")]
     pub risk: Law,
-    /// Whether the proposer keeps back what it does not like itself. Default: true.
+    /// Whether a proposer withholds ideas that the proposer judges to be bad. Default: true.
     #[serde(default = "yes")]
     pub selective: bool,
-    /// Whether the proposer shades course and cost to the acceptance that the stream has met. Default: false.
+    /// Whether proposers adjust a proposal's position and cost to how often earlier proposals of this stream were accepted.
+    /// Default: false.
     #[serde(default)]
     pub anticipates: bool,
-    /// A body that loses a member by what is carried out: of those who are left whoever wants something farthest from the course,
-    /// and not the proposer. It is paid its share of the free money at once (Moloch's guild kick). Absent: nobody is expelled.
+    /// Body from which each executed proposal expels one member: the remaining member, other than the proposer, whose preferred
+    /// position is farthest from the organisation's. That member is paid a share of the uncommitted money at once (Moloch's
+    /// guild kick). Absent: nobody is expelled.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub expels: Option<String>,
 }
 
 with_defaults! {
-    /// What moves a cell's motivation, kept within 0.1 to 1.5: `M += rate (base + autonomy A - interference I - waiting W - M)` per day; A, I
-    /// and W are shares.
+    /// A cell's motivation M, kept within 0.1 to 1.5, changes daily by
+    /// `M += rate (base + autonomy A - interference I - waiting W - M)`, where A, I and W are shares.
     pub struct Motivation {
-        /// Level with no influence at all. Default: 0.8, assumed.
+        /// Level of motivation without any of the three effects. Default: 0.8, assumed.
         pub base: NonNegative = NonNegative(0.8),
         /// Effect of the share of decisions taken in the cell itself. Default: 0.3, assumed.
         pub autonomy: NonNegative = NonNegative(0.3),
-        /// Effect of the share of the others that were overruled. Default: 0.6, assumed.
+        /// Effect of the share of the cell's remaining decisions that were overruled. Default: 0.6, assumed.
         pub interference: NonNegative = NonNegative(0.6),
         /// Effect of the share of work that waits for approval. Default: 0.4, assumed.
         pub waiting: NonNegative = NonNegative(0.4),
-        /// Speed per day, 0 to 1. Default: 3%, assumed.
+        /// Speed at which motivation adjusts, 0 to 1 per day. Default: 3%, assumed.
         pub rate: Ratio = Ratio::percent(3),
     }
 }

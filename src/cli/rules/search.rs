@@ -1,0 +1,176 @@
+//! Finds scenario keys from an everyday word: through a table of synonyms, a table of what cannot be modelled, and the
+//! descriptions of the keys.
+
+use crate::cli::figures::once;
+use crate::scenario::{CATALOGUE, Term};
+
+/// Everyday words, separated by commas, and the paths of the keys that model them. `STAGE` is short for any stage of a route.
+const SYNONYMS: &[(&str, &[&str])] = &[
+    ("veto, block", &["STAGE.optimistic", "STAGE.council.vetoes", "STAGE.vote.veto", "STAGE.consent", "protest"]),
+    ("chair, chairman, chairperson, president, ceo, director, manager", &["STAGE.executive"]),
+    ("majority, threshold", &["STAGE.vote.majority", "STAGE.vote.approval", "STAGE.council.approvals"]),
+    ("supermajority, qualified majority, two thirds", &["STAGE.vote.majority.at_least", "STAGE.vote.majority.at_least_of_all"]),
+    ("unanimity, unanimous, consensus", &["STAGE.consent", "STAGE.vote.majority.at_least_of_all"]),
+    ("lazy consensus, objection", &["STAGE.optimistic", "STAGE.consent"]),
+    ("multisig, signature, signatory, signer, four eyes", &["STAGE.council", "STAGE.council.approvals"]),
+    ("treasurer, sign off", &["STAGE.executive", "STAGE.council", "STAGE.when"]),
+    ("referendum, poll, general assembly, general meeting, agm", &["STAGE.vote", "bodies.*.meets"]),
+    ("board, committee, trustee", &["bodies", "STAGE.council", "STAGE.vote", "bodies.*.elected"]),
+    ("proxy, delegate, delegation, liquid democracy", &["STAGE.vote.delegation", "people.*.trusts"]),
+    ("ragequit, rage quit, refund, resign, resignation, leave", &["exit", "exit.takes", "exit.fork", "protest"]),
+    ("term, term limit, term of office, tenure", &["bodies.*.elected.term", "bodies.*.elected.terms"]),
+    ("impeachment, no confidence, dismissal", &["bodies.*.elected.recall"]),
+    ("budget, allowance, petty cash", &["cells.*.budget", "STAGE.round.budget", "STAGE.when"]),
+    ("approval limit, spending authority", &["STAGE.when", "cells.*.budget"]),
+    ("abstain, abstention", &["STAGE.vote.quorum", "STAGE.vote.majority.above_of_cast", "people.*.tolerance"]),
+    ("notice, notice period", &["exit.notice", "STAGE.timelock", "STAGE.council.not_before"]),
+    ("confirmation, ratification, ratify, second reading", &["STAGE.vote.confirm", "decisions.*.route"]),
+    ("sortition, lottery, random selection, citizens assembly", &["bodies.*.drawn", "STAGE.jury"]),
+    ("conflict of interest, conflict, recusal", &["STAGE.recuse", "people.*.own_benefit", "adversary.plan.*.self_deal"]),
+    ("appeal, arbitration, court, override", &["STAGE.on_block", "STAGE.jury", "STAGE.dispute"]),
+    ("cooling off, waiting period, grace period", &["STAGE.timelock", "decisions.*.again_after"]),
+    ("deadline, expiry, timeout", &["STAGE.lapses_after", "STAGE.vote.period", "STAGE.optimistic.window"]),
+    ("bicameral, chamber, two houses", &["decisions.*.route", "bodies.*.federation"]),
+    ("one member one vote, shareholder, voting power", &["STAGE.vote.weight", "STAGE.vote.cap", "people.*.tokens"]),
+    ("dues, membership fee, subscription, donation, treasury", &["people.*.pledge", "people.*.tranches"]),
+    ("grant, participatory budgeting", &["STAGE.round", "STAGE.conviction", "proposals.*.pays"]),
+    ("fraud, theft, embezzlement, corruption, collusion, attack", &["adversary", "adversary.plan", "vigilance", "captured"]),
+    ("whistleblower, whistleblowing", &["vigilance.candour", "prices.confession"]),
+    ("expel, expulsion, kick", &["proposals.*.expels", "decisions.*.bars_thieves"]),
+    ("apathy, participation, absence", &["people.*.turnout", "people.*.attention", "bodies.*.meets.attendance"]),
+];
+
+/// Everyday words for what a scenario cannot express, an explanation, and the paths of the nearest keys.
+const LIMITATIONS: &[(&str, &str, &[&str])] = &[
+    (
+        "audit, auditor, inspection",
+        "Audits cannot be modelled. You can shorten the mean time until a theft is discovered, or add a stage that reviews \
+         proposals before they are paid.",
+        &["adversary.discovery", "vigilance", "STAGE.council"],
+    ),
+    (
+        "sanction, fine, punishment, ban, suspension, clawback",
+        "Fines, suspensions and the recovery of stolen money cannot be modelled. A discovered thief can be barred from \
+         proposing, a member can be expelled, and a bond can be forfeited.",
+        &["decisions.*.bars_thieves", "proposals.*.expels", "STAGE.dispute.bond"],
+    ),
+    (
+        "amendment, amend, rule change, phase, transition, sunset",
+        "Rules cannot change during a run, by amendment or in phases. Write each rule set as a scenario and use `folkmoot \
+         compare`. A vote on an amendment can be a kind of decision that moves no money, and a blocked proposal can be revised.",
+        &["decisions.*.moves_money", "STAGE.on_block.revise"],
+    ),
+    (
+        "new member, admission, join, onboarding, growth",
+        "New members cannot join during a run. You can compare scenarios with different numbers of members, and elections \
+         can change who holds a seat.",
+        &["people.*.count", "bodies.*.elected"],
+    ),
+    (
+        "spending limit, spending cap, annual limit, monthly limit, rate limit",
+        "A limit on the total that a route approves per period cannot be modelled. You can limit the cost of each proposal, \
+         the number of proposals per period, a cell's own budget, or the budget of a funding round.",
+        &["STAGE.when", "STAGE.one_per", "cells.*.budget", "STAGE.round.budget"],
+    ),
+    (
+        "casting vote, tie break",
+        "A chair's casting vote cannot be modelled. The majority rule determines whether a tie passes, and a blocked or \
+         lapsed proposal can be escalated to another stage.",
+        &["STAGE.vote.majority", "STAGE.on_block", "STAGE.on_lapse"],
+    ),
+    (
+        "revenue, income, sales, profit",
+        "Income from sales or investments cannot be modelled. Members can pay their pledges in regular instalments.",
+        &["people.*.pledge", "people.*.tranches"],
+    ),
+];
+
+/// The result of a search.
+pub struct Matches {
+    /// Why the thing asked for cannot be modelled, if so; `related` then holds the nearest keys.
+    pub limitation: Option<&'static str>,
+    /// Keys that the tables list for the query.
+    pub related: Vec<&'static Term>,
+    /// Other keys whose name or description contains every word of the query.
+    pub mentions: Vec<&'static Term>,
+}
+
+/// Searches the tables and the descriptions. Case, punctuation and a plural `s` are ignored.
+pub fn search(query: &str) -> Matches {
+    let query = normalised(query);
+    let is_listed = |list: &str| list.split(", ").any(|word| normalised(word) == query);
+    let limitation = LIMITATIONS.iter().find(|entry| is_listed(entry.0));
+    let synonyms = SYNONYMS.iter().filter(|entry| is_listed(entry.0)).flat_map(|entry| entry.1);
+    let paths = limitation.into_iter().flat_map(|entry| entry.2).chain(synonyms);
+    let related: Vec<&'static Term> = once(paths.filter_map(|path| term_at(path)));
+    let mut mentions: Vec<&'static Term> = Vec::new();
+    if limitation.is_none() && query.iter().any(|word| word.len() > 2) {
+        for term in CATALOGUE.descendants() {
+            // A key that several tables share is listed once.
+            let is_repeat = related.iter().chain(&mentions).any(|seen| seen.name == term.name && seen.meaning == term.meaning);
+            if !is_repeat && is_mentioned(&query, term) {
+                mentions.push(term);
+            }
+        }
+    }
+    Matches { limitation: limitation.map(|entry| entry.1), related, mentions }
+}
+
+/// Lists every word and phrase of the two tables.
+pub fn everyday_words() -> Vec<&'static str> {
+    let lists = SYNONYMS.iter().map(|entry| entry.0).chain(LIMITATIONS.iter().map(|entry| entry.0));
+    lists.flat_map(|list| list.split(", ")).collect()
+}
+
+fn term_at(path: &str) -> Option<&'static Term> {
+    Term::at(&path.replace("STAGE", "decisions.*.route.*"))
+}
+
+/// Whether each word of the query begins a word in the key's name or description.
+fn is_mentioned(query: &[String], term: &Term) -> bool {
+    let text = normalised(&format!("{} {} {}", term.name, term.meaning, term.details));
+    query.iter().all(|wanted| text.iter().any(|word| word.starts_with(wanted.as_str())))
+}
+
+/// Splits a text into lower-case words, each without a final `s`.
+fn normalised(text: &str) -> Vec<String> {
+    let words = text.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty());
+    words.map(|word| word.strip_suffix(['s', 'S']).unwrap_or(word).to_lowercase()).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_synonym_points_to_a_key_that_exists() {
+        let paths = SYNONYMS.iter().flat_map(|entry| entry.1).chain(LIMITATIONS.iter().flat_map(|entry| entry.2));
+        let missing: Vec<_> = paths.filter(|path| term_at(path).is_none()).collect();
+        assert!(missing.is_empty(), "{missing:?}");
+        for word in everyday_words() {
+            assert!(!search(word).related.is_empty(), "{word}");
+        }
+    }
+
+    #[test]
+    fn case_punctuation_and_plurals_are_ignored() {
+        for query in ["conflict of interest", "Conflicts of Interest", "conflict-of-interest"] {
+            assert_eq!(search(query).related[0].name, "recuse", "{query}");
+        }
+    }
+
+    #[test]
+    fn descriptions_are_searched_by_the_beginnings_of_words() {
+        assert!(search("poisson").mentions.iter().any(|term| term.name == "arrivals"));
+        for query in ["oisson", "", "a", "?"] {
+            assert!(search(query).mentions.is_empty() && search(query).related.is_empty(), "{query}");
+        }
+    }
+
+    #[test]
+    fn a_limitation_names_the_nearest_keys() {
+        let found = search("audits");
+        assert!(found.limitation.is_some_and(|text| text.contains("cannot be modelled")));
+        assert_eq!(found.related[0].path, "adversary.discovery");
+    }
+}
