@@ -187,7 +187,7 @@ fn a_point_that_is_too_large_is_a_row_and_the_others_run() {
     let again = sweep(&place, dates, counts, &["--out", "all", "--resume"]);
     assert!(stderr(&again).contains("nothing to do"), "{}", stderr(&again));
     let verified = place.folkmoot(&["verify", "all"]);
-    assert!(stdout(&verified).contains("6 of 6 made again (seed 0): the same bytes"), "{}", stdout(&verified));
+    assert!(stdout(&verified).contains("6 of 6 rerun (seed 0): the same bytes"), "{}", stdout(&verified));
     let id = &large[0][..16];
     assert!(
         stdout(&place.folkmoot(&["replay", id, "all"]))
@@ -324,5 +324,5 @@ fn a_trial_run_that_takes_long_is_given_up_and_it_says_so() {
     fs::write(place.path("council.toml"), text).expect("the file can be written");
     let done = sweep(&place, "", "\"people.members.count\" = [2000, 2001]", &["--dry-run"]);
     let said = stdout(&done);
-    assert!(code(&done) == 0 && said.contains("was not at its end after 2 s: more than "), "{said}{}", stderr(&done));
+    assert!(code(&done) == 0 && said.contains("had not finished after 2 s: more than "), "{said}{}", stderr(&done));
 }

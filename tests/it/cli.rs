@@ -154,9 +154,9 @@ fn a_run_leaves_a_folder_with_nothing_half_done_in_it() {
     let text = stdout(&done);
     for part in [
         "24 runs of 90 days, seed 7.",
-        "What was taken?",
-        "What went wrong in honest work?",
-        "How fast?",
+        "How much was stolen?",
+        "How often were honest proposals decided wrongly?",
+        "How fast were decisions?",
         "To reproduce: folkmoot run small.toml --seed 7 --replicates 24",
     ] {
         assert!(text.contains(part), "`{part}` in\n{text}");
@@ -678,7 +678,7 @@ fn a_preset_becomes_a_file_that_is_sound() {
     let place = Place::new();
     assert_eq!(code(&place.folkmoot(&["new", "partnership", "ours.toml"])), 0);
     let checked = place.folkmoot(&["check", "ours.toml"]);
-    assert!(stdout(&checked).starts_with("ours is sound: "), "{}", stderr(&checked));
+    assert!(stdout(&checked).starts_with("ours is valid: "), "{}", stderr(&checked));
     refused(
         &place.folkmoot(&["new", "partnership", "ours.toml"]),
         &expect![[r#"

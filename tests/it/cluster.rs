@@ -69,7 +69,7 @@ fn a_lost_part_run_again_goes_on_and_a_finished_one_ends_at_once() {
     let again = place.folkmoot(&args);
     assert_eq!(code(&again), 0, "{}", stderr(&again));
     assert!(place.manifest("parts/shards/0-of-2")["parts"][1]["from"].as_u64() > Some(0));
-    assert!(stderr(&place.folkmoot(&args)).starts_with("complete before, nothing to do: parts/shards/0-of-2\n"));
+    assert!(stderr(&place.folkmoot(&args)).starts_with("already complete, nothing to do: parts/shards/0-of-2\n"));
 }
 
 #[test]
@@ -187,7 +187,7 @@ fn slurm_jobs_keep_raw_series_and_replace_results_when_forced() {
         assert_eq!(place.manifest("-it's $here")["seed"], seed);
     }
     let requeued = shell(&place, "SLURM_RESTART_COUNT=1 SLURM_ARRAY_TASK_ID=0 sh what.sbatch");
-    assert!(stderr(&requeued).starts_with("complete before"), "{}", stderr(&requeued));
+    assert!(stderr(&requeued).starts_with("already complete"), "{}", stderr(&requeued));
 }
 
 #[test]

@@ -53,7 +53,7 @@ fn a_planted_box_comes_out_in_a_sentence() {
     for part in [
         "Box 1: attention below 0.3",
         "Tree, share of runs with harm_passed_share > 50%",
-        "Again: folkmoot discover table --where",
+        "To reproduce: folkmoot discover table --where",
     ] {
         assert!(text.contains(part), "`{part}` in\n{text}");
     }
@@ -128,7 +128,7 @@ fn a_sweep_of_ours_is_searched_over_levers_and_worlds() {
     assert!(found["points"].as_u64().is_some_and(|points| points <= 8) && found["points_held_back"] == 0, "{found}");
     // Everything that was made from the sweep goes with it, and none of it is part of its results.
     let again = place.folkmoot(&["sweep", "what.toml", "--out", "swept", "--resume"]);
-    assert!(stderr(&again).starts_with("complete before"), "{}", stderr(&again));
+    assert!(stderr(&again).starts_with("already complete"), "{}", stderr(&again));
     place.folkmoot(&["sweep", "what.toml", "--out", "swept", "--replicates", "4", "--resume"]);
     assert!(!place.path("swept/boxes.csv").exists());
 }

@@ -319,7 +319,7 @@ fn check_shows_the_place_and_names_the_kind() {
     assert!(stdout(&place.folkmoot(&["check", "club.toml", "--json"])).replace(' ', "").contains(r#""kind":"unmet_quorum""#));
     let help = stdout(&place.folkmoot(&["check", "--help"]));
     for name in PLANTED.iter().map(|(flaw, _)| serde_json::json!(flaw).to_string().replace('"', "")) {
-        assert!(help.contains(&name) && include_str!("../../src/guide/explaining.md").contains(&name), "{name}");
+        assert!(help.contains(&name) && include_str!("../../docs/guides/check-and-explain.md").contains(&name), "{name}");
     }
 }
 
@@ -352,7 +352,7 @@ fn a_run_does_not_look_safe_because_nothing_is_paid() {
     fs::write(place.path("club.toml"), file("VOTE") + more).expect("the file can be written");
     let done = place.folkmoot(&["run", "club.toml", "--replicates", "1"]);
     let said = stderr(&done) + &stdout(&done);
-    assert!(said.contains("no money for 100 %") && said.contains("made no dishonest request"), "{said}");
+    assert!(said.contains("100 % of accepted proposals, good or harmful, were not carried out") && said.contains("made no dishonest proposal"), "{said}");
 }
 
 fn files(path: &Path) -> Vec<PathBuf> {

@@ -34,7 +34,7 @@ fn the_first_lines_say_of_each_metric_which_setting_is_best_and_which_worst() {
     let text = told(&place("replicates = 12", &four()));
     let lines: Vec<&str> = text.lines().collect();
     for (line, id) in lines.iter().zip(["harm_passed_share", "delay_p90_days"]) {
-        assert!(line.starts_with(&format!("{id} (less is better): ")), "{text}");
+        assert!(line.starts_with(&format!("{id} (lower is better): ")), "{text}");
     }
     assert!(lines[1].contains("window = 24 hours") && lines[1].contains(" is worst, ") && lines[1].contains(" days ("), "{text}");
     assert_eq!((lines[2], lines[3]), ("", "what: What if?"));
@@ -43,7 +43,7 @@ fn the_first_lines_say_of_each_metric_which_setting_is_best_and_which_worst() {
 #[test]
 fn one_run_of_each_setting_is_told_without_marks_or_intervals() {
     let text = told(&place("replicates = 1", &four()));
-    assert!(text.lines().next().is_some_and(|line| line.ends_with("One run of each tells none from another.")), "{text}");
+    assert!(text.lines().next().is_some_and(|line| line.ends_with("One run per setting is too few to test differences.")), "{text}");
     assert!(!text.contains(['~', '*', '(']), "{text}");
 }
 
@@ -68,7 +68,7 @@ fn cases_are_searched_at_the_end_and_drawn() {
     let place = place("replicates = 2\ncases = \"harm_passed_share > 60%\"", &sample);
     let text = told(&place);
     assert!(text.starts_with("harm_passed_share > 60% in "), "{text}");
-    assert!(text.contains("\nwhat: What if?\n") && text.ends_with("Again: folkmoot sweep what.toml\n"), "{text}");
+    assert!(text.contains("\nwhat: What if?\n") && text.ends_with("To reproduce: folkmoot sweep what.toml\n"), "{text}");
     assert!(place.path("output/what/boxes.csv").exists());
     let alone = place.folkmoot(&["discover", "output/what", "--where", "harm_passed_share > 60%"]);
     assert!(text.starts_with(&stdout(&alone)), "{}", stdout(&alone));
@@ -82,21 +82,21 @@ fn cases_that_no_run_is_are_said_and_the_sweep_is_whole() {
     assert!(
         stderr(&done).starts_with("warning: expected a condition that some runs meet and others do not, found none of 8 runs\n")
     );
-    assert!(stdout(&done).starts_with("harm_passed_share (less is better): "), "{}", stdout(&done));
+    assert!(stdout(&done).starts_with("harm_passed_share (lower is better): "), "{}", stdout(&done));
 }
 
 #[test]
 fn a_baseline_of_the_experiment_is_what_others_differ_from() {
     let place = place("replicates = 6\nbaseline = { window = \"7 days\", seats = 3 }", &four());
     let text = told(&place);
-    assert!(text.contains("Differences are from window = 7 days, seats = 3, over the same dice"), "{text}");
-    assert!(text.starts_with("harm_passed_share (less is better): "), "{text}");
+    assert!(text.contains("Differences are from window = 7 days, seats = 3, with common random numbers"), "{text}");
+    assert!(text.starts_with("harm_passed_share (lower is better): "), "{text}");
     let contrasts = fs::read_to_string(place.path("output/what/contrasts.csv")).expect("it was written");
     assert!(contrasts.lines().count() > 6, "{contrasts}");
     let again = stdout(&place.folkmoot(&["summarize", "output/what"]));
     assert!(text.starts_with(&again), "`summarize` takes it from the folder:\n{again}");
     let other = stdout(&place.folkmoot(&["summarize", "output/what", "--by", "window"]));
-    assert!(other.contains("Differences are from window = 7 days, over the same dice"), "{other}");
+    assert!(other.contains("Differences are from window = 7 days, with common random numbers"), "{other}");
 }
 
 #[test]

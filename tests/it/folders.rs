@@ -262,7 +262,7 @@ fn a_spoilt_folder_is_told_or_refused_and_never_read_in_silence() {
             assert!((0..=3).contains(&code(&done)) && !stderr(&done).contains("panicked at"), "{case}");
             // Of the manifest, a name or a command may change: nothing else says them.
             // A row that came out again may stand in another line.
-            let is_told = stderr(&done).contains("changed since") || stdout(&done).contains("says, byte for byte");
+            let is_told = stderr(&done).contains("changed since") || stdout(&done).contains("The result matches line ");
             let is_silent = code(&done) == 0 && stdout(&done) != right[verb] && !is_told;
             assert!(!is_silent || name == "manifest.json", "{case}");
         }
@@ -291,7 +291,7 @@ fn what_may_not_be_written_into_still_answers() {
         assert!(stdout(&done).len() > 40, "{args:?}: {}", stdout(&done));
         let said = stderr(&done);
         assert!(
-            said.contains("no tables or pictures were written into swept (") && said.contains("`cp -r swept COPY`"),
+            said.contains("no tables or plots were written into swept (") && said.contains("`cp -r swept COPY`"),
             "{said}"
         );
         assert_eq!(said.lines().count(), 1, "{said}");

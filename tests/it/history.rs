@@ -1,4 +1,4 @@
-//! Captures of real organisations fall as they did, and stand with a change. What does not come out: `scenarios/history/README.md`.
+//! Captures of real organisations fall as they did, and stand with a change. What does not come out: `docs/case-studies.md`.
 
 use crate::attack::edited;
 use folkmoot::engine::Simulation;

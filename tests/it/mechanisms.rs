@@ -581,7 +581,7 @@ fn what_cannot_be_is_refused_in_its_place() {
         ("limited_capacity", "decisions.grants.route.committee.at_a_time", "0", "at least 1 at a time"),
         ("moloch_pipeline", "decisions.grants.route.vote.one_per", "0 days", "above 0"),
         ("dual_governance", "protest.first_seal", "50%", "below the second of 40%"),
-        ("dual_governance", "protest.shortest", "60 days", "at most the longest"),
+        ("dual_governance", "protest.shortest", "60 days", "at most `longest`"),
         ("conviction", "decisions.grants.route.conviction.conviction.half_life", "0 days", "above 0"),
         ("fork", "exit.fork.window", "0 days", "above 0"),
         ("equal_shares", "decisions.grants.route.round.round.every", "0 days", "above 0"),

@@ -83,7 +83,7 @@ fn it_is_the_same_bytes_whole_in_parts_resumed_or_added() {
     assert_eq!(code(&place.folkmoot(&["sweep", "what.toml", "--out", "later", "--resume"])), 0);
     assert!(!place.path("later/runs.parquet").exists());
     let added = place.folkmoot(&["sweep", "what.toml", "--out", "later", "--resume", "--format", "parquet"]);
-    assert_eq!(stderr(&added), "complete before, nothing to do: later\n");
+    assert_eq!(stderr(&added), "already complete, nothing to do: later\n");
     assert_same(&place.results("later"), &whole);
     assert_eq!(place.manifest("later")["result_hash"], place.manifest("whole")["result_hash"]);
     assert_eq!(code(&place.folkmoot(&["verify", "later"])), 0);

@@ -52,7 +52,7 @@ fn a_run_is_found_by_its_first_digits_and_told_in_words() {
     let done = place.folkmoot(&["replay", &row[0][..9]]);
     let text = stdout(&done);
     let head =
-        format!("what, run {}: replicate {} of point {}\n  {WINDOW} = {}\n\nWhat was taken?\n", row[0], row[2], row[1], row[4]);
+        format!("what, run {}: replicate {} of point {}\n  {WINDOW} = {}\n\nHow much was stolen?\n", row[0], row[2], row[1], row[4]);
     assert!(text.starts_with(&head), "{text}");
     let end = format!(
         "\nThe result matches line 5 of output/what/runs.csv byte for byte.\nTo see its events: folkmoot replay {} --trace\n",
@@ -272,7 +272,7 @@ fn a_failed_run_is_a_row_and_its_line_makes_it_again() {
         assert_eq!(code(&done), 3, "{}", stderr(&done));
         let lines = replays(&stderr(&done));
         assert_eq!(lines.len(), 3, "{}", stderr(&done));
-        assert!(stderr(&done).contains(" timed_out: not at its end after 0.000000001 s\n"), "{}", stderr(&done));
+        assert!(stderr(&done).contains(" timed_out: not finished after 0.000000001 s\n"), "{}", stderr(&done));
         for line in lines {
             let words: Vec<&str> = line.iter().map(String::as_str).collect();
             let again = place.folkmoot(&words);

@@ -74,7 +74,7 @@ fn a_full_disk_costs_a_sweep_no_whole_row() {
         let output = with_short_files(&place, blocks);
         assert_eq!(code(&output), 1, "{}", stderr(&output));
         assert!(
-            stderr(&output).contains("\nhint: nothing is half-written; once there is room and permission"),
+            stderr(&output).contains("\nhint: no file is half-written; check disk space and permissions"),
             "{}",
             stderr(&output)
         );

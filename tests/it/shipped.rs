@@ -21,7 +21,7 @@ fn table(path: &Path) -> toml::Table {
 /// The names of all subcommands but `help`, from the program's help.
 pub fn subcommands() -> Vec<String> {
     let help = stdout(&Place::new().folkmoot(&["--help"]));
-    let rows = help.lines().skip_while(|line| *line != "Commands:").skip(1).take_while(|line| !line.is_empty());
+    let rows = help.lines().skip_while(|line| !line.starts_with("Usage:")).take_while(|line| *line != "Options:");
     let names = rows.filter_map(|row| row.strip_prefix("  ")?.split(' ').next());
     let names: Vec<String> = names.filter(|name| !["", "help"].contains(name)).map(str::to_owned).collect();
     assert!(names.len() > 20, "{help}");

@@ -194,7 +194,7 @@ fn runs_without_a_new_metric_keep_their_columns() {
     let summary = |line: &str| serde_json::from_str::<Value>(exits(&place, line, 0).lines().next().expect("it prints JSON"));
     let all = summary("run small.toml --replicates 2 --out old --resume --json").expect("it is JSON");
     age(&place, "old", 0);
-    assert!(exits(&place, "verify old", 0).contains("2 of 2 made again (seed 0): the same bytes"));
+    assert!(exits(&place, "verify old", 0).contains("2 of 2 rerun (seed 0): the same bytes"));
     assert!(exits(&place, &format!("replay {} old", first_run(&place, "old")), 0).contains("byte for byte"));
     let fewer = summary("run small.toml --replicates 2 --out old --resume --json").expect("it is JSON");
     for (id, value) in all["metrics"].as_object().expect("metrics by id") {
@@ -217,7 +217,7 @@ fn a_sweep_without_a_new_metric_is_merged_and_extended_with_its_columns() {
     }
     exits(&place, "merge old", 0);
     exits(&place, "verify old", 0);
-    assert!(exits(&place, "sweep w.toml --resume --out old", 0).contains("complete before"));
+    assert!(exits(&place, "sweep w.toml --resume --out old", 0).contains("already complete"));
     write_experiment(&place, r#""1 day", "3 days", "7 days""#);
     let [old, new] =
         ["old", "new"].map(|out| exits(&place, &format!("sweep w.toml --replicates 3 --resume --json --out {out}"), 0));

@@ -50,7 +50,7 @@ fn the_first_line_answers_and_the_tables_are_written_once() {
     let done = place.folkmoot(&["summarize", "swept"]);
     assert_eq!(code(&done), 0, "{}", stderr(&done));
     let text = stdout(&done);
-    assert!(text.lines().next().is_some_and(|line| line.starts_with("harm_passed_share (less is better): ")), "{text}");
+    assert!(text.lines().next().is_some_and(|line| line.starts_with("harm_passed_share (lower is better): ")), "{text}");
     for part in ["what: 4 settings of window and seats, 48 runs in all.", "Differences are from window = 24 hours, seats = 1"] {
         assert!(text.contains(part), "`{part}` in\n{text}");
     }
@@ -91,7 +91,7 @@ fn what_was_made_from_a_sweep_goes_when_it_is_extended_or_replaced() {
     assert!(!place.path("swept/settings.csv").exists() && !place.path("swept/contrasts.csv").exists());
     place.folkmoot(&["summarize", "swept"]);
     let same = place.folkmoot(&["sweep", "what.toml", "--out", "swept", "--replicates", "13", "--resume"]);
-    assert!(stderr(&same).starts_with("complete before") && place.path("swept/settings.csv").exists());
+    assert!(stderr(&same).starts_with("already complete") && place.path("swept/settings.csv").exists());
     place.folkmoot(&["sweep", "what.toml", "--out", "swept", "--force"]);
     assert!(!place.path("swept/settings.csv").exists());
 }
@@ -198,7 +198,7 @@ fn a_mean_of_some_runs_says_of_how_many() {
     let text = stdout(&place.folkmoot(&["summarize", "foreign"]));
     let lines: Vec<&str> = text.lines().take(2).collect();
     assert!(lines[0].contains(" in 2 of 3 runs with window = 1 to 30.0 in 1 of 3 runs with window = 2."), "{text}");
-    let warning = "day has a value in 3 of 6 runs (1 of 3 with window = 2, 2 of 3 with window = 1): this describes only those, which need not be like the others";
+    let warning = "day has a value in 3 of 6 runs (1 of 3 with window = 2, 2 of 3 with window = 1): the result describes only those runs, which may not be typical";
     assert_eq!(lines[1], format!("warning: {warning}"));
     let found = object(&place, &["foreign"]);
     assert_eq!(found["warnings"], serde_json::json!([warning]));

@@ -50,7 +50,7 @@ fn a_sweep_leaves_a_row_per_run_and_a_summary_per_point() {
     for part in [
         "4 settings of 2 levers, 48 runs of 90 days, seed 7.",
         "window    seats  harm_passed_share",
-        "Again: folkmoot sweep what.toml",
+        "To reproduce: folkmoot sweep what.toml",
     ] {
         assert!(text.contains(part), "`{part}` in\n{text}");
     }
@@ -201,7 +201,7 @@ fn an_interrupted_sweep_says_how_to_go_on() {
     assert_eq!(code(&output), 130);
     let rows = place.manifest("stopped")["runs"]["ok"].as_u64().expect("a count");
     let (told, way_out) =
-        (format!("interrupted after {rows} of 4000000 runs"), "hint: the same command with `--resume` goes on\n");
+        (format!("interrupted after {rows} of 4000000 runs"), "hint: to continue, repeat the command with `--resume`\n");
     assert!(stderr(&output).starts_with(&told) && stderr(&output).ends_with(way_out), "{}", stderr(&output));
 }
 
@@ -236,7 +236,7 @@ fn a_part_that_is_missing_is_named_with_the_line_that_runs_it() {
         "#]],
     );
     let again = place.folkmoot(&["sweep", "what.toml", "--out", "parts", "--shard", "0/2"]);
-    assert!(stderr(&again).starts_with("complete before, nothing to do: parts/shards/0-of-2\n"), "{}", stderr(&again));
+    assert!(stderr(&again).starts_with("already complete, nothing to do: parts/shards/0-of-2\n"), "{}", stderr(&again));
     write(&place, "replicates = 12", &format!("\"{WINDOW}\" = [\"24 hours\"]\n"));
     place.folkmoot(&["sweep", "what.toml", "--out", "parts", "--shard", "1/2"]);
     let output = place.folkmoot(&["merge", "parts"]);
@@ -431,7 +431,7 @@ fn json_of_a_sweep_has_the_shape_that_the_help_promises() {
     assert_eq!((&point["axes"][WINDOW], &point["axes"][SEATS]), (&"7 days".into(), &3.into()));
     assert_eq!(keys(&point["metrics"]["harm_passed_share"]), ["high", "low", "mean", "method", "n", "sd"]);
     let again = place.folkmoot(&["sweep", "what.toml", "--json", "--replicates", "3", "--resume"]);
-    assert_eq!((stdout(&again), stderr(&again).as_str()), (stdout(&output), "complete before, nothing to do: output/what\n"));
+    assert_eq!((stdout(&again), stderr(&again).as_str()), (stdout(&output), "already complete, nothing to do: output/what\n"));
     let dry = place.folkmoot(&["sweep", "what.toml", "--json", "--dry-run"]);
     let object: Value = serde_json::from_str(&stdout(&dry)).expect("one object");
     assert_eq!((&object["points"], &object["runs"]), (&4.into(), &48.into()));
@@ -467,7 +467,7 @@ fn a_text_of_several_lines_has_one_line_in_tables() {
     let place = place("question = [\"x\", \"a\\nb\"]\n");
     swept(&place, "lines", &["--replicates", "2"]);
     let verified = place.folkmoot(&["verify", "lines"]);
-    assert!(stdout(&verified).contains("4 of 4 made again"), "{}", stdout(&verified));
+    assert!(stdout(&verified).contains("4 of 4 rerun"), "{}", stdout(&verified));
     swept(&place, "lines", &["--replicates", "3", "--resume"]);
 }
 
@@ -744,7 +744,7 @@ fn sampled_levers_get_no_credit_for_each_other() {
     swept(&place, "sampled", &[]);
     let done = stdout(&place.folkmoot(&["summarize", "sampled", "--by", "people.core.context", "--metric", "delay_p90_days"]));
     assert!(
-        done.contains("no setting can be told from the best") && done.contains("mean over draws of the other levers"),
+        done.contains("no setting is significantly worse than the best") && done.contains("mean over draws of the other levers"),
         "{done}"
     );
 }

@@ -63,7 +63,7 @@ fn exports_and_typed_amounts_give_the_weights_of_the_clean_table() {
         (",name,tokens\n0,Ada,5e4\n1,Bo,3.0000125e+04\n2,Cy,25000.0\n", ""),
         ("name;tokens\nAda;CHF 50000\nBo;CHF 30'000.125\nCy;CHF 25k\n", ""),
         ("name,tokens\nAda,\"€50,000\"\nBo,\"€30,000.125\"\nCy,€25000\n", ""),
-        ("name,tokens\nAda,50000\nBo,30000.125\nNorth total,80000.125\nCy,25000\nGrand total,105000.125\n", "is left out"),
+        ("name,tokens\nAda,50000\nBo,30000.125\nNorth total,80000.125\nCy,25000\nGrand total,105000.125\n", "is ignored"),
     ] {
         for output in read_members("table.csv", table.as_bytes()) {
             assert_eq!(seats(&output, "weight"), WEIGHTS, "{table}");
@@ -95,7 +95,7 @@ fn repeated_members_burn_addresses_and_footers_are_pointed_out() {
     for (rows, exit_code, message) in [
         (format!("0x{address},5\n0x{},4", address.to_uppercase()), 2, "again, as in line 2"),
         ("Zo\u{EB},5\nZoe\u{308},4".to_owned(), 2, "again, as in line 2"),
-        ("A,1\nB,7\nC,4\n\nYear,2024".to_owned(), 0, "below a blank row"),
+        ("A,1\nB,7\nC,4\n\nYear,2024".to_owned(), 0, "after a blank row"),
         ("A,1\nB,7\nLast updated,2024".to_owned(), 0, "is a footnote"),
         (format!("{burn},5\n0x{address},4"), 0, "is a burn address"),
     ] {
@@ -113,7 +113,7 @@ fn another_column_does_not_turn_thousands_into_a_fraction() {
     }
     for rows in ["50.000,0.5\nBo,12.500,0.25", "€50.000,1\nBo,€1.5k,1", "50.000,1\nBo,1.25,1"] {
         for output in read_members("table.csv", format!("name,tokens,pledge\nAda,{rows}\n").as_bytes()) {
-            assert!(code(&output) == 2 && stdout(&output).contains("a number with one meaning"), "{rows}");
+            assert!(code(&output) == 2 && stdout(&output).contains("an unambiguous number"), "{rows}");
         }
     }
 }
@@ -162,7 +162,7 @@ fn thousands_are_never_misread_in_silence() {
         ("[levers]\n'people.holders.pledge' = [1,500, 2,750]", "`1,500` is read as two values"),
         ("[levers]\n'people.holders.pledge' = [50.000, 60.000]", "`50.000` is read as 50"),
         ("[levers]\n'proposals.ideas.arrivals' = ['2 dozen per year']", "2 dozen per year"),
-        ("[levers]\ndesign = { table = 'points.csv' }", "a number with one meaning"),
+        ("[levers]\ndesign = { table = 'points.csv' }", "an unambiguous number"),
     ] {
         let (output, _) = sweep(rest, &[("points.csv", b"people.holders.pledge\n1.500\n50.000\n")]);
         assert!(stderr(&output).contains(message), "{rest}: {}", stderr(&output));

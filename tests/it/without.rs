@@ -106,7 +106,7 @@ fn where_nobody_attacks_there_is_no_word_of_theft() {
     let place = Place::new();
     let text = stdout(&place.folkmoot(&["run", "small.toml", "--set", "adversary=none"]));
     assert!(text.contains(" of 100 harmful honest proposals are carried out; with it, "), "{text}");
-    for word in ["What was taken?", "captured", "drained_share", "dishonest"] {
+    for word in ["How much was stolen?", "captured", "drained_share", "dishonest"] {
         assert!(!text.contains(word), "`{word}` in\n{text}");
     }
 }

@@ -63,11 +63,11 @@ const GUESSES: &[(&str, &str, &str, &str)] = &[
     ("vote = {", "voting = {", "unknown key `voting`", "did you mean `vote`?"),
     (r#"vote = { body = "board""#, r#"vote = { body = "bord""#, "there is no body `bord`", "did you mean `board`?"),
     // What is no TOML.
-    (r#""Does it work?""#, r#""Does it work?"#, "expected `\"` at the end of a text", "write \"Does it work?\""),
+    (r#""Does it work?""#, r#""Does it work?"#, "expected `\"` at the end of a string", "write \"Does it work?\""),
     (r#""Does it work?""#, "“Does it work?”", "expected a straight quote, found `“`", "type `\"` there"),
     ("count     = 3", "count 3", "expected `key = value`, found `count 3`", "write `count = 3`"),
     ("count     = 3", "count: 3", "expected `=` between a key and its value, found `:`", "write `count = ...`"),
-    ("count     = 3", "count     = 3\ncount = 4", "`count` is there twice", "take one of the two out"),
+    ("count     = 3", "count     = 3\ncount = 4", "`count` appears twice", "remove or rename one of the two"),
     ("10_000", "10,000", "expected a number without a comma, found `10,000`", "write `10000`"),
     ("10_000", "10.000.000", "expected a number in plain digits, found `10.000.000`", "write `10000000`"),
     ("10_000", r#""10.000.000""#, "expected a number, or a law", "write `10000000`"),
@@ -76,14 +76,14 @@ const GUESSES: &[(&str, &str, &str, &str)] = &[
     (r#"majority = "half""#, r#"majority = "simple""#, "unknown word `simple`", "write `half`, or for example `majority = "),
     (r#"majority = "half""#, "majority = { at_least = 66.7 }", "expected a share between 0 and 1, found 66.7", r#"`"2/3"`"#),
     ("pledge ", "\"pledge, EUR\" ", "unknown key `pledge, EUR`", "did you mean `pledge`?"),
-    ("count     = 3", r#"table = "C:\Users\me.csv""#, "expected a code such as `\\n` behind `\\`", "write a path with `/`"),
+    ("count     = 3", r#"table = "C:\Users\me.csv""#, "expected an escape code such as `\\n` after `\\`", "write a path with `/`"),
     ("size = 1_000", "size = 0,5", "expected a number without a comma, found `0,5`", "write `0.5`"),
     (r#""72 hours""#, "72 hours", "expected a text in quotes, found `72 hours`", r#"write `"72 hours"`"#),
     (r#""50%""#, "50%", "expected a text in quotes, found `50%`", r#"write `"50%"`"#),
     (r#"["board"]"#, r#"["board""#, "expected `]` for this `[`", "where it ends"),
-    ("[people.partners]", "[people.partners", "expected `]` behind the name of a table", "write `[people.partners]`"),
+    ("[people.partners]", "[people.partners", "expected `]` after the name of a table", "write `[people.partners]`"),
     ("[people.partners]", "[people.our partners]", "expected a name, found `our partners`", "`our_partners`"),
-    ("= 3\n", "=\n", "expected a value, found none", "write one behind the `=`"),
+    ("= 3\n", "=\n", "expected a value, found none", "write a value after the `=`"),
 ];
 
 #[test]
@@ -154,7 +154,7 @@ fn an_edit_that_changes_nothing_or_may_be_meant_otherwise_is_warned_of() {
     let own = "members = [{ name = \"Ada\", pledge = 5 }, { name = \"Bo\", pledge = 7 }]";
     let some = own.replace(", pledge = 7", "");
     for (members, path, value, said) in [
-        (own, "people.partners.pledge", "999", "this changes nothing: every member has `pledge`"),
+        (own, "people.partners.pledge", "999", "this key has no effect: every member has `pledge`"),
         (&some, "people.partners.pledge", "999", ""),
         (own, "people.partners.attention", "3", ""),
         (own, "cells.makers.work.size", "1.000", "`1.000` is read as 1"),
@@ -185,7 +185,7 @@ fn another_file_is_told_from_a_wrong_one() {
         ("empty.toml", &b""[..], "expected keys and their values, found none"),
         ("a.json", br#"{"schema": 1}"#, "expected TOML, found what looks like JSON"),
         ("a.yaml", b"schema: 1\npeople:\n  - name: Ada\n", "expected `=` between a key and its value, found `:`"),
-        ("a.png", b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR", "expected a text in UTF-8, found other bytes"),
+        ("a.png", b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR", "expected UTF-8 text, found other bytes"),
         ("letter.toml", b"Dear board, please find our bylaws.\n", "expected `key = value`, found"),
     ] {
         fs::write(place.path(name), bytes).expect("the file can be written");

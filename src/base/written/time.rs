@@ -92,7 +92,7 @@ impl Visitor<'_> for LengthVisitor {
     }
     fn visit_str<E: Error>(self, text: &str) -> Result<Length, E> {
         let hint = match text.trim_start().starts_with('-') {
-            true => "a length of time cannot be negative: leave the minus out",
+            true => "a length of time cannot be negative: remove the minus sign",
             false => {
                 "write a number and a unit: milliseconds, seconds, minutes, hours, days, weeks, months (30 days) or years (365 days)"
             }
@@ -141,11 +141,11 @@ impl Rate {
     }
 
     /// What a message says was expected.
-    pub const EXPECTED: &'static str = "a rate such as `\"2 per month\"`, or a number a day";
+    pub const EXPECTED: &'static str = "a rate such as `\"2 per month\"`, or a number per day";
 
     /// What is said of something that is no rate.
     pub fn refused<E: Error>(found: &dyn fmt::Display) -> E {
-        E::custom(format!("expected a rate, found {found}\nwrite `\"2 per month\"`, `\"1 per 90 days\"`, or a number a day"))
+        E::custom(format!("expected a rate, found {found}\nwrite `\"2 per month\"`, `\"1 per 90 days\"`, or a number per day"))
     }
 }
 

@@ -18,7 +18,7 @@ pub fn of(report: &Report) -> String {
     } else {
         branches(report, report.tree, "  ", &mut text);
     }
-    text + &format!("\nAgain: {}\n", report.again)
+    text + &format!("\nTo reproduce: {}\n", report.again)
 }
 
 /// In the terminal an axis goes by the name that options take.

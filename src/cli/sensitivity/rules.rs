@@ -97,7 +97,7 @@ fn in_words(request: &ReformRequest, found: &Reforms, again: &str) -> String {
         text += &aligned(effects(request, reform).filter(is_told).map(|told| row(request, told)));
         text += &format!("  {}\n", Line(String::new()).sets(&reform.change.edits).0);
     }
-    format!("{text}\n{}\nAll differences are in sensitivity.csv.\nAgain: {again}\n", wrapped(&basis(request, found), ""))
+    format!("{text}\n{}\nAll differences are in sensitivity.csv.\nTo reproduce: {again}\n", wrapped(&basis(request, found), ""))
 }
 
 /// The change, what it gains and what it costs.

@@ -20,7 +20,7 @@ pub fn in_words(answer: &Sensitivity, again: &str) -> String {
         text += &format!("\n{}", table(answer, finding));
     }
     text + &format!(
-        "\nAll estimates are in sensitivity.csv; `folkmoot sensitivity --help` explains its columns.\nAgain: {again}\n"
+        "\nAll estimates are in sensitivity.csv; `folkmoot sensitivity --help` explains its columns.\nTo reproduce: {again}\n"
     )
 }
 

@@ -195,7 +195,7 @@ impl<'a> Case<'a> {
 
     fn again(&self, lab: &Lab) -> String {
         let line = line(self.args, &self.args.scenario, self.scenario, self.terms);
-        format!("\n{} runs in total. Again: {}\n", words::thousands(lab.n_runs()), line.0)
+        format!("\n{} runs in total. To reproduce: {}\n", words::thousands(lab.n_runs()), line.0)
     }
 }
 

@@ -107,8 +107,8 @@ fn counted(n: usize, what: &str) -> String {
 fn heading(measure: &Measure) -> String {
     let unit = behind(", ", measure.unit.map_or("", suffix).trim());
     let way = match measure.better {
-        Better::Up => " (more is better)",
-        Better::Down => " (less is better)",
+        Better::Up => " (higher is better)",
+        Better::Down => " (lower is better)",
         Better::Neither => "",
     };
     format!("{}{unit}{way}", measure.id)

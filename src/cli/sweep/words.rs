@@ -25,7 +25,7 @@ pub fn in_words(plan: &Plan, (told, finished): (&SweepSummary, &SweepResults), a
         text += "\n* best mean; ~ not significantly worse. Unmarked settings are worse than the best (95 % simultaneous \
              confidence).\n";
     }
-    text + &format!("\nAll points and metrics are in summary.csv.\nAgain: {again}\n")
+    text + &format!("\nAll points and metrics are in summary.csv.\nTo reproduce: {again}\n")
 }
 
 fn reported(plan: &Plan) -> impl Iterator<Item = &Column> {

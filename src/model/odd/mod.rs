@@ -30,7 +30,7 @@ pub fn describe(scenario: &Scenario, stipulations: &[Stipulation], rules: &str) 
         ("Design concepts", format!("{}\n{}", include_str!("concepts.md"), observation(scenario))),
         (
             "Initialisation",
-            format!("{}\nPeople are drawn {drawn}. All values stand in appendix A.\n", include_str!("initialisation.md")),
+            format!("{}\nPeople are drawn {drawn}. All values are listed in appendix A.\n", include_str!("initialisation.md")),
         ),
         ("Input data", input.to_owned()),
         ("Submodels", submodels(scenario, rules)),

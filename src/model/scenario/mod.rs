@@ -200,7 +200,7 @@ pub struct Member {
     pub tokens: Option<Weight>,
 }
 
-/// What a body is. Cells form bodies of their own and are not named here.
+/// The type of a body. Cells form bodies of their own and need no type.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum BodyKind {

@@ -32,7 +32,7 @@ fn limited(program: &str, args: &[String], folder: &Path) -> Output {
 fn fault(verb: &str, code: Option<i32>, output: &Output) -> Option<String> {
     let (stdout, stderr) = (String::from_utf8_lossy(&output.stdout), String::from_utf8_lossy(&output.stderr));
     let said = |what: &str| stdout.lines().chain(stderr.lines()).find(|line| line.contains(what)).map(str::to_owned);
-    let broken = ["panicked at ", " panicked: ", " non_finite: ", "run broke off: "].into_iter().find_map(said);
+    let broken = ["panicked at ", " panicked: ", " non_finite: ", "run failed here: "].into_iter().find_map(said);
     if broken.is_some() {
         return broken;
     }
@@ -44,7 +44,7 @@ fn fault(verb: &str, code: Option<i32>, output: &Output) -> Option<String> {
         // That something is not as it should be is an answer of these.
         Some(1) => ["validate", "verify", "replay"].contains(&verb) && !stderr.contains("error:"),
         Some(2) => ["hint: ", "try '--help'"].into_iter().any(|way| stderr.contains(way)) || stdout.contains("\"hint\":\""),
-        Some(3) => [" timed_out: ", "a point is not run: "].into_iter().any(|why| stderr.contains(why)),
+        Some(3) => [" timed_out: ", "a design point was skipped: "].into_iter().any(|why| stderr.contains(why)),
         _ => false,
     };
     (!explained).then(|| format!("{}: {}", output.status, error(&stderr)))

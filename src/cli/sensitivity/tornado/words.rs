@@ -53,7 +53,7 @@ pub fn in_words(report: &Report, all: bool) -> String {
     if report.found.failed > 0 {
         text += &format!("\n{} runs failed and are not counted.\n", report.found.failed);
     }
-    text + &format!("\nAll differences are in sensitivity.csv.\nAgain: {}\n", report.again)
+    text + &format!("\nAll differences are in sensitivity.csv.\nTo reproduce: {}\n", report.again)
 }
 
 /// The answer in one line.

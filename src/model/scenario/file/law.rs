@@ -113,7 +113,7 @@ struct LawVisitor;
 impl<'de> Visitor<'de> for LawVisitor {
     type Value = Law;
     fn expecting(&self, out: &mut fmt::Formatter) -> fmt::Result {
-        out.write_str("a number, or a law such as `{ normal = { mean = 0.4, sd = 0.1 } }`")
+        out.write_str("a number, or a distribution such as `{ normal = { mean = 0.4, sd = 0.1 } }`")
     }
     fn visit_i64<E: Error>(self, found: i64) -> Result<Law, E> {
         number(found as f64)
