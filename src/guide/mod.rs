@@ -1,27 +1,27 @@
-//! Chapters that go on where the README ends. What they show of the program a test writes down.
+//! Pointers to the manual, which is in the `docs` folder of the repository and starts at `docs/README.md`.
 
-#[doc = include_str!("writing.md")]
+/// Writing a scenario: see `docs/guides/write-a-scenario.md` and `docs/reference/rules.md`.
 pub mod writing {}
 
-#[doc = include_str!("comparing.md")]
+/// Comparing rule sets and measuring power: see `docs/guides/compare-rule-sets.md` and `docs/guides/voting-power.md`.
 pub mod comparing {}
 
-#[doc = include_str!("stressing.md")]
+/// Searching for attacks: see `docs/guides/stress-test.md` and `docs/reference/attacks.md`.
 pub mod stressing {}
 
-#[doc = include_str!("sweeping.md")]
+/// Running experiments: see `docs/guides/sweeps.md` and `docs/guides/clusters.md`.
 pub mod sweeping {}
 
-#[doc = include_str!("asking.md")]
+/// Summaries, sensitivity analysis and scenario discovery: see `docs/guides/analyse-results.md`.
 pub mod asking {}
 
-#[doc = include_str!("trusting.md")]
+/// Evidence for the model, and its speed: see `docs/validation.md` and `docs/performance.md`.
 pub mod trusting {}
 
-#[doc = include_str!("explaining.md")]
+/// Checking and explaining a rule set: see `docs/guides/check-and-explain.md`.
 pub mod explaining {}
 
-/// Result tables in other tools.
+/// Result tables in other tools: see also `docs/guides/analyse-results.md`.
 ///
 /// These scripts read a result folder in pandas, polars, DuckDB and R, and compute the same means as `folkmoot summarize`:
 ///
@@ -35,5 +35,9 @@ pub mod explaining {}
 #[doc = concat!("```python\n", include_str!("../../tests/python/ema_black_box.py"), "```")]
 pub mod other_tools {}
 
-#[doc = include_str!("environment.md")]
+/// Size limits, browsers, signals and file systems: see `docs/reference/limits.md` and `docs/reference/environment.md`.
 pub mod environment {}
+
+#[cfg(doctest)]
+#[doc = include_str!("../../docs/guides/library.md")]
+mod library {}
