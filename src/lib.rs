@@ -21,7 +21,7 @@
 //! # The house
 //!
 //! Modules in reading order. Each opens with what it is for and what it must never do. They live in rooms with walls, crates of their own
-//! under `src`, so that none sees what is above it: `CONTRIBUTING.md` has the plan.
+//! under `src`, so that none sees what is above it: `docs/architecture.md` has the plan.
 //!
 //! | module | what it is |
 //! |---|---|
@@ -55,7 +55,7 @@
 //! | [`experiment`] | from a question to its answer: run, sweep, compare, sensitivity, brief |
 //! | [`stress`] | the search for attacks, and for the changes that help |
 //! | [`cli`] | one file per verb of the command line |
-//! | [`guide`] | chapters behind the README |
+//! | [`guide`] | pointers to the manual in `docs/`, and scripts that read result tables |
 //!
 //! # What never happens
 //!

@@ -10,7 +10,8 @@
 //! # The same elsewhere
 //!
 //! Tables are tidy: UTF-8, a comma between cells, a header, an empty cell for what is undefined, and `columns.csv` for what each column
-//! means. `folkmoot::guide::other_tools` has scripts that read them in pandas, polars, DuckDB and R, and one for EMA Workbench.
+//! means. `docs/guides/analyse-results.md` links to scripts that read them in pandas, polars, DuckDB and R, and to one for
+//! EMA Workbench.
 
 mod about;
 mod adjustment;
