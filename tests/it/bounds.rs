@@ -187,10 +187,11 @@ fn a_point_that_is_too_large_is_a_row_and_the_others_run() {
     let again = sweep(&place, dates, counts, &["--out", "all", "--resume"]);
     assert!(stderr(&again).contains("nothing to do"), "{}", stderr(&again));
     let verified = place.folkmoot(&["verify", "all"]);
-    assert!(stdout(&verified).contains("6 of 6 made again (seed 0): the same bytes"), "{}", stdout(&verified));
+    assert!(stdout(&verified).contains("6 of 6 rerun (seed 0): the same bytes"), "{}", stdout(&verified));
     let id = &large[0][..16];
     assert!(
-        stdout(&place.folkmoot(&["replay", id, "all"])).contains("Its status is `too_large`: expected a run of at most 400.0 MB")
+        stdout(&place.folkmoot(&["replay", id, "all"]))
+            .contains("Its status is `too_large`: expected a run that needs at most 400.0 MB")
     );
     assert_eq!(code(&place.folkmoot(&["replay", id, "all", "--trace"])), 2);
     for part in ["0/2", "1/2"] {
@@ -258,7 +259,7 @@ fn what_is_thousands_deep_or_long_is_refused_at_once() {
     let path = format!("people.members{}", ".a".repeat(30_000));
     refused_at_once(
         || sweep(&place, "", &format!("\"{path}\" = [1, 2]"), &["--dry-run"]),
-        "expected a path of at most 20 words, found 30002",
+        "expected a path of at most 20 parts, found 30002",
     );
     refused_at_once(|| place.folkmoot(&["check", "council.toml", "--set", &format!("{path}=1")]), "found 30002");
     let (open, close) = ("[".repeat(20_000), "]".repeat(20_000));
@@ -323,5 +324,5 @@ fn a_trial_run_that_takes_long_is_given_up_and_it_says_so() {
     fs::write(place.path("council.toml"), text).expect("the file can be written");
     let done = sweep(&place, "", "\"people.members.count\" = [2000, 2001]", &["--dry-run"]);
     let said = stdout(&done);
-    assert!(code(&done) == 0 && said.contains("was not at its end after 2 s: more than "), "{said}{}", stderr(&done));
+    assert!(code(&done) == 0 && said.contains("had not finished after 2 s: more than "), "{said}{}", stderr(&done));
 }
