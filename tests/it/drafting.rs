@@ -352,7 +352,11 @@ fn a_run_does_not_look_safe_because_nothing_is_paid() {
     fs::write(place.path("club.toml"), file("VOTE") + more).expect("the file can be written");
     let done = place.folkmoot(&["run", "club.toml", "--replicates", "1"]);
     let said = stderr(&done) + &stdout(&done);
-    assert!(said.contains("100 % of accepted proposals, good or harmful, were not carried out") && said.contains("made no dishonest proposal"), "{said}");
+    assert!(
+        said.contains("100 % of accepted proposals, good or harmful, were not carried out")
+            && said.contains("made no dishonest proposal"),
+        "{said}"
+    );
 }
 
 fn files(path: &Path) -> Vec<PathBuf> {

@@ -43,7 +43,10 @@ fn the_first_lines_say_of_each_metric_which_setting_is_best_and_which_worst() {
 #[test]
 fn one_run_of_each_setting_is_told_without_marks_or_intervals() {
     let text = told(&place("replicates = 1", &four()));
-    assert!(text.lines().next().is_some_and(|line| line.ends_with("One run per setting is too few to test differences.")), "{text}");
+    assert!(
+        text.lines().next().is_some_and(|line| line.ends_with("One run per setting is too few to test differences.")),
+        "{text}"
+    );
     assert!(!text.contains(['~', '*', '(']), "{text}");
 }
 

@@ -290,10 +290,7 @@ fn what_may_not_be_written_into_still_answers() {
         let done = works(&place, args);
         assert!(stdout(&done).len() > 40, "{args:?}: {}", stdout(&done));
         let said = stderr(&done);
-        assert!(
-            said.contains("no tables or plots were written into swept (") && said.contains("`cp -r swept COPY`"),
-            "{said}"
-        );
+        assert!(said.contains("no tables or plots were written into swept (") && said.contains("`cp -r swept COPY`"), "{said}");
         assert_eq!(said.lines().count(), 1, "{said}");
     }
     closed(0o755);

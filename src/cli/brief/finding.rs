@@ -123,18 +123,17 @@ impl Finding {
             let (but, also) = if dearer.is_some() { ("", " also") } else { ("But ", "") };
             format!("{but}{a}{also} pays {own} of 100 bad ideas, not {other}.")
         });
-        let slower = trials.surely_more(Row::Wait, pair).filter(|days| *days >= HALF_A_DAY);
-        let slower = slower.map(|days| {
-            let kind = trials.kind_of_wait().map_or_else(String::new, |kind| format!(" on \u{2018}{kind}\u{2019}"));
-            format!(
-                "{} decision{kind} takes {} longer.",
-                if dearer.is_some() || worse.is_some() { "A" } else { "But a" },
-                span(days)
-            )
-        });
+        let slower = slower(trials, pair, if dearer.is_some() || worse.is_some() { "A" } else { "But a" });
         let price: Vec<String> = [also, dearer, worse, slower, third(report)].into_iter().flatten().collect();
         Finding { title, price: price.join(" ") }
     }
+}
+
+/// Returns the sentence on how much longer a decision takes under the first of two rule sets, if it does.
+fn slower(trials: &Trials, pair: [usize; 2], opening: &str) -> Option<String> {
+    let days = trials.surely_more(Row::Wait, pair).filter(|days| *days >= HALF_A_DAY)?;
+    let kind = trials.kind_of_wait().map_or_else(String::new, |kind| format!(" on \u{2018}{kind}\u{2019}"));
+    Some(format!("{opening} decision{kind} takes {} longer.", span(days)))
 }
 
 /// How the one of three that is neither the choice nor the next best stands beside the choice: it may be what is in force today.

@@ -54,8 +54,13 @@ fn run(command: &str, folder: &Path) -> String {
     // A pipe would hide the program's exit code, so a failure leaves a file.
     let script = format!("folkmoot() {{ \"$0\" \"$@\" || echo $? >.failed; }}\n{command}");
     let mut shell = Command::new("sh");
-    let output = shell.args(["-c", &script, env!("CARGO_BIN_EXE_folkmoot")]).current_dir(folder).env("FOLKMOOT_BROWSER", "none").output();
+    let output =
+        shell.args(["-c", &script, env!("CARGO_BIN_EXE_folkmoot")]).current_dir(folder).env("FOLKMOOT_BROWSER", "none").output();
     let output = output.expect("there is a shell");
-    assert!(output.status.success() && !folder.join(".failed").exists(), "{command}: {}", String::from_utf8_lossy(&output.stderr));
+    assert!(
+        output.status.success() && !folder.join(".failed").exists(),
+        "{command}: {}",
+        String::from_utf8_lossy(&output.stderr)
+    );
     String::from_utf8(output.stdout).expect("it prints text").lines().flat_map(|line| [line.trim_end(), "\n"]).collect()
 }

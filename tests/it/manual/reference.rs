@@ -17,7 +17,8 @@ fn page(name: &str, title: &str, introduction: &str, body: &str) {
 
 fn table<const N: usize>(header: [&str; N], rows: impl IntoIterator<Item = [String; N]>) -> String {
     let escaped = |cell: String| {
-        let parts = cell.split('`').enumerate().map(|(at, part)| if at % 2 == 0 { part.replace('<', "&lt;") } else { part.to_owned() });
+        let parts =
+            cell.split('`').enumerate().map(|(at, part)| if at % 2 == 0 { part.replace('<', "&lt;") } else { part.to_owned() });
         parts.collect::<Vec<_>>().join("`").replace('|', "\\|").split_whitespace().collect::<Vec<_>>().join(" ")
     };
     let rows = rows.into_iter().map(|row| format!("| {} |\n", row.map(escaped).join(" | ")));
@@ -39,7 +40,8 @@ fn sections(term: &Term, seen: &mut BTreeMap<String, String>) -> String {
 
 fn keys(term: &Term) -> String {
     let row = |part: &Term| {
-        let forms: Vec<String> = part.forms.iter().filter(|_| part.options.is_empty() || part.is_random()).map(|form| format!("`{form}`")).collect();
+        let forms: Vec<String> =
+            part.forms.iter().filter(|_| part.options.is_empty() || part.is_random()).map(|form| format!("`{form}`")).collect();
         let required = if part.required { " (required)" } else { "" };
         [format!("`{}`{required}", part.name), forms.join(", "), format!("{} {}", part.meaning, part.default)]
     };
@@ -61,11 +63,17 @@ fn the_reference_lists_every_key_rule_and_attack() {
                     with examples.";
     let values = PLACEHOLDERS.map(|(name, example, note)| [format!("`{name}`"), format!("`{example}`"), note.to_owned()]);
     let top = format!("\n## Values\n{}\n## Top level\n{}", table(["Placeholder", "Example", "Note"], values), keys(&CATALOGUE));
-    let introduction = format!("Every key of a scenario file, except those of [rules](rules.md) and [attacks](attacks.md). {notation}");
+    let introduction =
+        format!("Every key of a scenario file, except those of [rules](rules.md) and [attacks](attacks.md). {notation}");
     page("scenario-keys", "Scenario keys", &introduction, &(top + &body("scenario-keys")));
     let values = format!("[Scenario keys](scenario-keys.md) explains the placeholders. {notation}");
     page("rules", "Rules", &format!("Routes, the rule of each stage, exit and protest. {values}"), &body("rules"));
-    page("attacks", "Attacks", &format!("The adversary's moves, their prices, and what counts as capture. {values}"), &body("attacks"));
+    page(
+        "attacks",
+        "Attacks",
+        &format!("The adversary's moves, their prices, and what counts as capture. {values}"),
+        &body("attacks"),
+    );
 }
 
 #[test]
@@ -78,32 +86,46 @@ fn the_reference_lists_every_metric() {
     };
     let introduction = "Each metric is a column of `runs.csv`; those with a time series are in `series.csv` too. An id with `<group>` or \
                         `<kind>` has one column for each group or kind of decision. An empty cell means that there is no value.";
-    page("metrics", "Metrics", introduction, &table(["Id", "Unit", "Better", "Reported for", "Definition"], metrics.iter().map(row)));
+    page(
+        "metrics",
+        "Metrics",
+        introduction,
+        &table(["Id", "Unit", "Better", "Reported for", "Definition"], metrics.iter().map(row)),
+    );
 }
 
 #[cfg(unix)]
 #[test]
 fn the_reference_has_the_help_of_every_command() {
     let place = Place::new().with_plots("all");
-    let block = |help: &str| format!("\n```text\n{}```\n", help.lines().flat_map(|line| [line.trim_end(), "\n"]).collect::<String>());
+    let block =
+        |help: &str| format!("\n```text\n{}```\n", help.lines().flat_map(|line| [line.trim_end(), "\n"]).collect::<String>());
     let top = stdout(&place.folkmoot(&["--help"]));
     let names = top.lines().filter_map(|line| line.strip_prefix("  ")?.split_once("  ")).map(|(name, _)| name);
     let names = names.filter(|name| !name.is_empty() && *name != "help" && name.bytes().all(|byte| byte.is_ascii_lowercase()));
-    let sections: Vec<String> = names.map(|name| format!("\n## `{name}`\n{}", block(&stdout(&place.folkmoot(&[name, "--help"]))))).collect();
+    let sections: Vec<String> =
+        names.map(|name| format!("\n## `{name}`\n{}", block(&stdout(&place.folkmoot(&[name, "--help"]))))).collect();
     assert!(sections.len() > 20, "{top}");
-    page("commands", "Commands", "The output of `folkmoot --help` and of `folkmoot COMMAND --help`.", &(block(&top) + &sections.concat()));
+    page(
+        "commands",
+        "Commands",
+        "The output of `folkmoot --help` and of `folkmoot COMMAND --help`.",
+        &(block(&top) + &sections.concat()),
+    );
 }
 
 #[test]
 fn the_reference_lists_the_columns_of_result_tables() {
     let place = Place::new().with_plots("none");
-    let experiment = "schema = 1\nquestion = \"?\"\nscenario = \"small.toml\"\nreplicates = 1\n[levers]\n\"people.core.count\" = [4, 5]";
+    let experiment =
+        "schema = 1\nquestion = \"?\"\nscenario = \"small.toml\"\nreplicates = 1\n[levers]\n\"people.core.count\" = [4, 5]";
     std::fs::write(place.path("sweep.toml"), experiment).expect("the file can be written");
     let mut body = String::new();
     for (command, file) in [("run", "small.toml"), ("sweep", "sweep.toml")] {
         assert!(place.folkmoot(&[command, file, "--replicates", "1", "--out", command]).status.success());
         let mut reader = csv::Reader::from_path(place.path(command).join("columns.csv")).expect("the folder has a dictionary");
-        let rows = reader.records().map(|row| row.expect("a row")).filter(|row| &row[6] != "metric" && &row[1] != "people.core.count");
+        let rows =
+            reader.records().map(|row| row.expect("a row")).filter(|row| &row[6] != "metric" && &row[1] != "people.core.count");
         let rows: Vec<csv::StringRecord> = rows.collect();
         body += &format!("\n## Written by `{command}`\n");
         for rows in rows.chunk_by(|one, next| one[0] == next[0]) {
@@ -128,12 +150,26 @@ fn the_reference_lists_every_shipped_file() {
                 Plan::load(path, Instead::default()).map(|plan| plan.question)
             } else {
                 let rules = |scenario: &Scenario| folkmoot::story::rules(scenario).join(" ");
-                Scenario::load(path).map(|scenario| format!("{} {}", scenario.question, if shown.contains("/mechanisms/") { rules(&scenario) } else { String::new() }))
+                Scenario::load(path).map(|scenario| {
+                    format!(
+                        "{} {}",
+                        scenario.question,
+                        if shown.contains("/mechanisms/") { rules(&scenario) } else { String::new() }
+                    )
+                })
             };
-            [format!("[`{}`](../../{shown})", path.file_stem().unwrap_or_default().display()), question.unwrap_or_else(|problems| panic!("{problems}"))]
+            [
+                format!("[`{}`](../../{shown})", path.file_stem().unwrap_or_default().display()),
+                question.unwrap_or_else(|problems| panic!("{problems}")),
+            ]
         };
         let folder = paths[0].parent().expect("it is in a folder").to_string_lossy().replace('\\', "/");
         body += &format!("\n## `{folder}`\n{}", table(["Name", "Question"], paths.iter().map(row)));
     }
-    page("examples", "Shipped scenarios and experiments", "`folkmoot new --list` shows which of them `folkmoot new NAME` copies.", &body);
+    page(
+        "examples",
+        "Shipped scenarios and experiments",
+        "`folkmoot new --list` shows which of them `folkmoot new NAME` copies.",
+        &body,
+    );
 }
