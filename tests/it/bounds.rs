@@ -68,12 +68,15 @@ fn more_members_than_a_run_can_hold_are_refused_where_they_are_counted() {
     );
     fs::write(place.path("many.toml"), text).expect("the file can be written");
     let message = expect![[r#"
-        error: expected a run of at most 400.0 MB of memory, found one of 2511.4 GB: 3000000000 parties in `others`
+        error: expected a run that needs at most 400.0 MB of memory, found one that needs 2511.4 GB: 3000000000 members in `others`
           --> many.toml:13:9
            |
         13 | count = 3000000000
            |         ^^^^^^^^^^
-        hint: make this smaller, and what else is large in this scenario
+        hint: reduce this value and the other large values in this scenario
+    "#]is scenario
+    "#]is scenario
+    "#]is scenario
     "#]];
     for verb in ["check", "run", "trace", "metrics"] {
         refused(&place.folkmoot(&[verb, "many.toml"]), &message);
@@ -92,7 +95,7 @@ fn each_key_that_makes_a_run_too_large_is_named() {
     refused(
         &check(&["people.members.count=4294967295"]),
         &expect![[r#"
-            error: expected a run of at most 400.0 MB of memory, found one of 1797.8 GB: 4294967295 parties in `members`
+            error: expected a run that needs at most 400.0 MB of memory, found one that needs 1797.8 GB: 4294967295 members in `members`
              --> command line:1:28
               |
             1 | --set people.members.count=4294967295
@@ -103,23 +106,23 @@ fn each_key_that_makes_a_run_too_large_is_named() {
     refused(
         &check(&["proposals.ideas.arrivals=1e7"]),
         &expect![[r#"
-            error: expected a run of at most 100000 ideas, found 300000000, most of them from here
+            error: expected a run of at most 100000 proposals, found 300000000, most of them from this key
              --> command line:1:32
               |
             1 | --set proposals.ideas.arrivals=1e7
               |                                ^^^
-            hint: let fewer come, or make the horizon shorter
+            hint: lower the rate, or make the horizon shorter
         "#]],
     );
     refused(
         &check(&["proposals.ideas.arrivals=1e14"]),
         &expect![[r#"
-            error: expected a run of at most 100000 ideas, found 3e15, most of them from here
+            error: expected a run of at most 100000 proposals, found 3e15, most of them from this key
              --> command line:1:32
               |
             1 | --set proposals.ideas.arrivals=1e14
               |                                ^^^^
-            hint: let fewer come, or make the horizon shorter
+            hint: lower the rate, or make the horizon shorter
         "#]],
     );
 }
@@ -136,13 +139,13 @@ fn each_key_that_makes_a_run_too_long_is_named() {
     refused(
         &check(&["horizon=100 years", "tick=1 hour", "report_every=1 hour"]),
         &expect![[r#"
-        error: expected at most 200000 values at reporting dates, found 876000 dates of 37 metrics
-         --> command line:1:20
-          |
-        1 | --set report_every=1 hour
-          |                    ^^^^^^
-        hint: make the time between two dates longer
-    "#]],
+            error: expected at most 200000 values at reporting dates, found 876000 dates of 37 metrics
+             --> command line:1:20
+              |
+            1 | --set report_every=1 hour
+              |                    ^^^^^^
+            hint: make the reporting interval longer
+        "#]],
     );
     refused(
         &check(&["horizon=10000 years", "tick=1 second"]),
@@ -158,13 +161,13 @@ fn each_key_that_makes_a_run_too_long_is_named() {
     refused(
         &check(&["replicates=4294967295"]),
         &expect![[r#"
-        error: expected at most 100000000 replicates, found 4294967295
-         --> command line:1:18
-          |
-        1 | --set replicates=4294967295
-          |                  ^^^^^^^^^^
-        hint: an interval hardly gets shorter after some thousands
-    "#]],
+            error: expected at most 100000000 replicates, found 4294967295
+             --> command line:1:18
+              |
+            1 | --set replicates=4294967295
+              |                  ^^^^^^^^^^
+            hint: confidence intervals barely narrow beyond a few thousand runs
+        "#]],
     );
 }
 
@@ -209,7 +212,7 @@ fn a_sweep_whose_every_point_is_too_large_is_refused_before_it_begins() {
     refused(
         &done,
         &expect![[r#"
-            error: expected a run of at most 400.0 MB of memory, found one of 1255.7 GB: 3000000000 parties in `members`
+            error: expected a run that needs at most 400.0 MB of memory, found one that needs 1255.7 GB: 3000000000 members in `members`
              --> what.toml:6:27
               |
             6 | "people.members.count" = [3000000000, 4000000000]

@@ -194,12 +194,12 @@ fn a_used_folder_is_refused_and_the_message_names_the_ways_out() {
         &expect![[r#"
             error: expected a new or empty folder, found 24 of 24 runs of `small` (complete)
               --> output/small
-            hint: `--resume` goes on with them, `--force` replaces them, `--out DIR` writes elsewhere
+            hint: `--resume` continues them, `--force` replaces them, `--out DIR` writes elsewhere
         "#]],
     );
     let json = place.folkmoot(&["run", "small.toml", "--json"]);
     expect![[r#"
-        {"error":{"expected":"a new or empty folder","found":"24 of 24 runs of `small` (complete)","hint":"`--resume` goes on with them, `--force` replaces them, `--out DIR` writes elsewhere","place":"output/small"}}
+        {"error":{"expected":"a new or empty folder","found":"24 of 24 runs of `small` (complete)","hint":"`--resume` continues them, `--force` replaces them, `--out DIR` writes elsewhere","place":"output/small"}}
     "#]]
     .assert_eq(&stdout(&json));
     assert_eq!((code(&json), stderr(&json).as_str()), (2, ""));
@@ -218,19 +218,19 @@ fn a_folder_of_somebody_else_is_refused_even_with_force() {
         refused(
             &place.folkmoot(&[&["run", "small.toml", "--out", "mine"], mode].concat()),
             &expect![[r#"
-                error: expected a new or empty folder, or one with results of ours, found `manifest.json` and no manifest of ours
+                error: expected a new or empty folder, or one with Folkmoot results, found `manifest.json` and no Folkmoot manifest
                   --> mine
-                hint: `--out DIR` writes elsewhere; nothing there was touched
-            "#]],
+                hint: `--out DIR` writes elsewhere; nothing in this folder was changed
+            "#]        "#]        "#]],
         );
     }
     assert_eq!(fs::read_dir(place.path("mine")).expect("it is there").count(), 2);
     refused(
         &place.folkmoot(&["run", "small.toml", "--out", "small.toml"]),
         &expect![[r#"
-            error: expected a new or empty folder, or one with results of ours, found a file
+            error: expected a new or empty folder, or one with Folkmoot results, found a file
               --> small.toml
-            hint: `--out DIR` writes elsewhere; nothing there was touched
+            hint: `--out DIR` writes elsewhere; nothing in this folder was changed
         "#]],
     );
 }
@@ -266,9 +266,9 @@ fn more_replicates_give_the_bytes_of_one_go() {
     refused(
         &place.folkmoot(&["run", "small.toml", "--replicates", "10", "--resume"]),
         &expect![[r#"
-            error: expected at most 10, as asked for, found 40 runs
+            error: expected at most 10, as requested, found 40 runs
               --> output/small
-            hint: `--replicates 40` or more starts again and ends with these and more, `--force` replaces them
+            hint: `--replicates 40` or more keeps these runs, `--force` replaces them
         "#]],
     );
 }
@@ -415,11 +415,10 @@ fn two_processes_never_write_into_one_folder() {
         refused(
             &place.folkmoot(&["run", "small.toml", mode]),
             &expect![[r#"
-                error: expected a folder for this process alone, found another process that writes into it
+                error: expected a folder that is not in use, found another process writing to it
                   --> output/small
-                hint: wait for it to end, or `--out DIR` writes elsewhere
-            "#]],
-        );
+                hint: wait for it to finish, or write elsewhere with `--out DIR`
+            "#]        );
     }
     first.kill().expect("it is under way");
     first.wait().expect("it has ended");
@@ -428,7 +427,7 @@ fn two_processes_never_write_into_one_folder() {
         &expect![[r#"
             error: expected a new or empty folder, found an unfinished run of `small`
               --> output/small
-            hint: `--resume` goes on with them, `--force` replaces them, `--out DIR` writes elsewhere
+            hint: `--resume` continues them, `--force` replaces them, `--out DIR` writes elsewhere
         "#]],
     );
     assert_eq!(code(&place.folkmoot(&["run", "small.toml", "--force"])), 0);
@@ -455,7 +454,7 @@ fn a_full_disk_loses_no_whole_row_and_leaves_no_half_file() {
     expect![[r#"
         error: could not write: File too large (os error 27)
           --> full/runs.partial
-        hint: nothing is half-written; once there is room and permission, the same command goes on, with `--resume` where there are rows
+        hint: no file is half-written; check disk space and permissions, then repeat the command, with `--resume` if it wrote rows
     "#]]
     .assert_eq(&stderr(&output));
     assert_eq!((code(&output), stdout(&output)), (1, String::new()));
@@ -591,16 +590,16 @@ fn a_file_that_cannot_be_read_is_a_wrong_request() {
         &expect![[r#"
             error: expected a file, found a folder
             --> folder.toml
-            hint: name the file in it
+            hint: give the path of a file in that folder
         "#]],
     );
     fs::write(place.path("image.toml"), b"\x89PNG\r\n\x1a\n\xff").expect("the file can be written");
     refused(
         &place.folkmoot(&["run", "image.toml"]),
         &expect![[r#"
-            error: expected a text in UTF-8, found other bytes
+            error: expected UTF-8 text, found other bytes
             --> image.toml
-            hint: name a file of text; if it is one, save it again as UTF-8
+            hint: give a text file; if this is one, save it again as UTF-8
         "#]],
     );
     assert!(!place.path("output").exists());
@@ -684,7 +683,7 @@ fn a_preset_becomes_a_file_that_is_sound() {
         &expect![[r#"
             error: expected a new file, found a file that is already there
               --> ours.toml
-            hint: name another file, or take that one away
+            hint: choose another file name, or remove the existing file
         "#]],
     );
 }
@@ -719,19 +718,19 @@ fn check_warns_of_a_queue_that_grows_and_of_money_that_runs_out() {
     };
     // 140 of 150 a day are 93 %; 4 200 pay for 30 days.
     expect![[r#"
-        warning: if all were approved, the money would last 1.0 months, and a run lasts 2.0
+        warning: if every proposal were approved, the money would last 1.0 months (a run lasts 2.0)
          --> busy.toml:7:10
           |
         7 | pledge = 4200
           |          ^^^^
-        hint: have 4300 more paid in by then, or expect accepted work to go unfunded
+        hint: increase the money paid in during the run by 4300, or expect accepted work to go unfunded
 
-        warning: cell `makers` is asked for 93 % of what it can do, and its queue will grow
+        warning: cell `makers` is loaded to 93 % of its capacity, so its queue will grow
           --> busy.toml:10:8
            |
         10 | work = { arrivals = "1 per day", size = 140, selective = false }
            |        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^
-        hint: give it more `members` or smaller `work`, or expect waiting to decide the result
+        hint: give it more `members` or smaller `work`, or expect delays to dominate the results
     "#]]
     .assert_eq(&warnings(140, 4_200));
     assert_eq!(warnings(134, 8_041), "", "89 % of its time and 60 days of money are enough");

@@ -57,26 +57,26 @@ fn a_council_is_told_seat_by_seat() {
     Place::new().says(
         &["--weights", FOUNDERS, "--quota", "12"],
         &expect![[r#"
-        carried by 12 or more of 17 votes
+            carried by 12 or more of 17 votes
 
-        seat         weight  share   swings  absolute  Banzhaf  Shapley  prevent  initiate  Deegan-Packel  Holler  Johnston
-        Germany      4       0.2353  10      0.3125    0.2381   0.2333   0.7143   0.2000    0.2083         0.2000  0.2500
-        France       4       0.2353  10      0.3125    0.2381   0.2333   0.7143   0.2000    0.2083         0.2000  0.2500
-        Italy        4       0.2353  10      0.3125    0.2381   0.2333   0.7143   0.2000    0.2083         0.2000  0.2500
-        Belgium      2       0.1176  6       0.1875    0.1429   0.1500   0.4286   0.1200    0.1875         0.2000  0.1250
-        Netherlands  2       0.1176  6       0.1875    0.1429   0.1500   0.4286   0.1200    0.1875         0.2000  0.1250
-        Luxembourg   1       0.0588  0       0         0        0        0        0         0              0       0
+            seat         weight  share   swings  absolute  Banzhaf  Shapley  prevent  initiate  Deegan-Packel  Holler  Johnston
+            Germany      4       0.2353  10      0.3125    0.2381   0.2333   0.7143   0.2000    0.2083         0.2000  0.2500
+            France       4       0.2353  10      0.3125    0.2381   0.2333   0.7143   0.2000    0.2083         0.2000  0.2500
+            Italy        4       0.2353  10      0.3125    0.2381   0.2333   0.7143   0.2000    0.2083         0.2000  0.2500
+            Belgium      2       0.1176  6       0.1875    0.1429   0.1500   0.4286   0.1200    0.1875         0.2000  0.1250
+            Netherlands  2       0.1176  6       0.1875    0.1429   0.1500   0.4286   0.1200    0.1875         0.2000  0.1250
+            Luxembourg   1       0.0588  0       0         0        0        0        0         0              0       0
 
-        power to act    0.2188  share of coalitions that carry (Coleman)
-        nakamoto_pass   3       fewest seats that carry together
-        nakamoto_block  2       fewest seats that stop everything together
-        Gini            0.2255  of weight
-        HHI             0.1972  of weight
-        Theil           0.1002  of weight
-        dummies         Luxembourg
-        blockers        none
-        method          exact, over all 64 coalitions
-    "#]],
+            power to act    0.2188  share of coalitions that carry (Coleman)
+            nakamoto_pass   3       fewest seats that can carry a proposal
+            nakamoto_block  2       fewest seats that can stop every proposal
+            Gini            0.2255  of weight
+            HHI             0.1972  of weight
+            Theil           0.1002  of weight
+            dummies         Luxembourg
+            blockers        none
+            method          exact, over all 64 coalitions
+        "#]],
     );
 }
 
@@ -129,23 +129,23 @@ fn a_table_of_shareholders_is_read() {
     place.says(
         &["--file", "shares.csv", "--quota", "> 50%"],
         &expect![[r#"
-        carried by 51 or more of 100 votes
+            carried by 51 or more of 100 votes
 
-        seat       weight  share   swings  absolute  Banzhaf  Shapley  prevent  initiate  Deegan-Packel  Holler  Johnston
-        Acme       50      0.5000  3       0.7500    0.6000   0.6667   1.0000   0.6000    0.5000         0.5000  0.6667
-        Beta, Inc  49      0.4900  1       0.2500    0.2000   0.1667   0.3333   0.2000    0.2500         0.2500  0.1667
-        Gamma      1       0.0100  1       0.2500    0.2000   0.1667   0.3333   0.2000    0.2500         0.2500  0.1667
+            seat       weight  share   swings  absolute  Banzhaf  Shapley  prevent  initiate  Deegan-Packel  Holler  Johnston
+            Acme       50      0.5000  3       0.7500    0.6000   0.6667   1.0000   0.6000    0.5000         0.5000  0.6667
+            Beta, Inc  49      0.4900  1       0.2500    0.2000   0.1667   0.3333   0.2000    0.2500         0.2500  0.1667
+            Gamma      1       0.0100  1       0.2500    0.2000   0.1667   0.3333   0.2000    0.2500         0.2500  0.1667
 
-        power to act    0.3750  share of coalitions that carry (Coleman)
-        nakamoto_pass   2       fewest seats that carry together
-        nakamoto_block  1       fewest seats that stop everything together
-        Gini            0.3267  of weight
-        HHI             0.4902  of weight
-        Theil           0.3564  of weight
-        dummies         none
-        blockers        Acme
-        method          exact, over all 8 coalitions
-    "#]],
+            power to act    0.3750  share of coalitions that carry (Coleman)
+            nakamoto_pass   2       fewest seats that can carry a proposal
+            nakamoto_block  1       fewest seats that can stop every proposal
+            Gini            0.3267  of weight
+            HHI             0.4902  of weight
+            Theil           0.3564  of weight
+            dummies         none
+            blockers        Acme
+            method          exact, over all 8 coalitions
+        "#]],
     );
 }
 
@@ -219,58 +219,58 @@ fn what_makes_no_game_is_refused() {
     place.refuses(
         &["--weights", "5,4,3", "--quota", "13"],
         &expect![[r#"
-        error: expected at most the 12 votes that there are, found `13`
-          --> --quota
-        hint: a share such as `'> 50%'` fits any total
-    "#]],
+            error: expected at most the total of 12 votes, found `13`
+              --> --quota
+            hint: a share such as `'> 50%'` works with any total
+        "#]],
     );
     place.refuses(
         &["--weights", "5,4,3", "--quota", "0"],
         &expect![[r#"
-        error: expected a quota of at least 1, found `0`
-          --> --quota
-        hint: with a quota of 0 nobody is needed, and nobody has power
-    "#]],
+            error: expected a quota of at least 1, found `0`
+              --> --quota
+            hint: with a quota of 0 every coalition wins, so no seat has power
+        "#]],
     );
     place.refuses(
         &["--weights", "5,4,3", "--quota", "half"],
         &expect![[r#"
-        error: expected whole votes or a share of them, found `half`
-          --> --quota
-        hint: write `8` for votes, `60%` or `2/3` for a share of all, `'> 50%'` for more than that
-    "#]],
+            error: expected whole votes or a share of them, found `half`
+              --> --quota
+            hint: write `8` for votes, `60%` or `2/3` for a share of all votes, or `'> 50%'` for more than half
+        "#]],
     );
     place.refuses(
         &["--weights", "5,4,3", "--quota", "-1"],
         &expect![[r#"
-        error: expected whole votes or a share of them, found `-1`
-          --> --quota
-        hint: write `8` for votes, `60%` or `2/3` for a share of all, `'> 50%'` for more than that
-    "#]],
+            error: expected whole votes or a share of them, found `-1`
+              --> --quota
+            hint: write `8` for votes, `60%` or `2/3` for a share of all votes, or `'> 50%'` for more than half
+        "#]],
     );
     place.refuses(
         &["--weights", "5,4,3", "--quota", "> 100%"],
         &expect![[r#"
-        error: expected at most the 12 votes that there are, found `> 100%`
-          --> --quota
-        hint: a share such as `'> 50%'` fits any total
-    "#]],
+            error: expected at most the total of 12 votes, found `> 100%`
+              --> --quota
+            hint: a share such as `'> 50%'` works with any total
+        "#]],
     );
     place.refuses(
         &["--weights", "5,4,3"],
         &expect![[r#"
-        error: expected what a coalition needs to win, found no `--quota`
-          --> the command line
-        hint: add `--quota '> 50%'` for a simple majority
-    "#]],
+            error: expected the number of votes needed to win, found no `--quota`
+              --> the command line
+            hint: add `--quota '> 50%'` for a simple majority
+        "#]],
     );
     place.refuses(
         &["--weights", "0,0", "--quota", "1"],
         &expect![[r#"
-        error: expected a seat with at least one vote, found no votes at all
-          --> --weights
-        hint: a seat without votes has no power, and without any votes nobody can win
-    "#]],
+            error: expected a seat with at least one vote, found no votes at all
+              --> --weights
+            hint: give at least one seat a weight above 0; otherwise no coalition can win
+        "#]],
     );
     place.refuses(
         &["--quota", "1"],
@@ -288,26 +288,26 @@ fn what_is_no_seat_is_refused() {
     place.refuses(
         &["--weights", "5,-4,3", "--quota", "8"],
         &expect![[r#"
-        error: expected a whole number of votes from 0 to 18446744073709551615, found `-4`
-          --> --weights, seat 2
-        hint: nobody has less than no votes: write `0`, or leave the seat out
-    "#]],
+            error: expected a whole number of votes from 0 to 18446744073709551615, found `-4`
+              --> --weights, seat 2
+            hint: votes cannot be negative: write `0`, or leave the seat out
+        "#]],
     );
     place.refuses(
         &["--weights", "5,2.5", "--quota", "5"],
         &expect![[r#"
-        error: expected a whole number of votes from 0 to 18446744073709551615, found `2.5`
-          --> --weights, seat 2
-        hint: the unit is yours: count in thousandths, and 2.5 votes are 2500
-    "#]],
+            error: expected a whole number of votes from 0 to 18446744073709551615, found `2.5`
+              --> --weights, seat 2
+            hint: scale all weights to whole numbers: in thousandths, 2.5 votes are 2500
+        "#]],
     );
     place.refuses(
         &["--weights", "Acme=5,Beta=many", "--quota", "5"],
         &expect![[r#"
-        error: expected a whole number of votes from 0 to 18446744073709551615, found `many`
-          --> --weights, seat 2
-        hint: write it in digits alone: `5`
-    "#]],
+            error: expected a whole number of votes from 0 to 18446744073709551615, found `many`
+              --> --weights, seat 2
+            hint: use digits only, such as `5`
+        "#]],
     );
     place.refuses(
         &["--weights", "", "--quota", "5"],
@@ -341,26 +341,26 @@ fn names_that_do_not_fit_the_seats_are_refused() {
     place.refuses(
         &["--weights", "A=5,A=3", "--quota", "5"],
         &expect![[r#"
-        error: expected every name once, found `A` twice
-          --> --weights
-        hint: give each seat a name of its own; whoever acts as one has one seat with the votes of both
-    "#]],
+            error: expected unique names, found `A` twice
+              --> --weights
+            hint: give each seat a unique name; if two seats vote as a bloc, merge them and add their votes
+        "#]],
     );
     place.refuses(
         &["--weights", "5,3", "--names", "A", "--quota", "5"],
         &expect![[r#"
-        error: expected a name for each of 2 seats, found 1 names
-          --> --names
-        hint: names are in the order of `--weights`, none of them empty
-    "#]],
+            error: expected a name for each of 2 seats, found 1 names
+              --> --names
+            hint: list the names in the order of `--weights`; none may be empty
+        "#]],
     );
     place.refuses(
         &["--weights", "A=5,B=3", "--names", "A,B", "--quota", "5"],
         &expect![[r#"
-        error: expected names in one place, found names in `--weights` too
-          --> --names
-        hint: leave out `--names`, or the `NAME=`
-    "#]],
+            error: expected names in one place, found names in `--weights` too
+              --> --names
+            hint: remove either `--names` or the `NAME=` prefixes
+        "#]],
     );
 }
 
@@ -372,7 +372,7 @@ fn a_table_that_does_not_fit_is_refused_with_its_line() {
         &expect![[r#"
             error: expected a file, found nothing of this name
             --> none.csv
-            hint: name a table that exists and may be read
+            hint: give the path of an existing, readable table
         "#]],
     );
     place.write("shares.csv", "name,age\nAcme,5\n");
@@ -393,21 +393,21 @@ fn a_table_that_does_not_fit_is_refused_with_its_line() {
               |
             3 | Beta,x
               |      ^
-            hint: write it in digits alone: `5`
+            hint: use digits only, such as `5`
         "#]],
     );
     place.write("shares.csv", "name,weight\n");
     place.refuses(
         &["--file", "shares.csv", "--quota", "5"],
         &expect![[r#"
-        error: expected at least one seat, found no seats below the first line
-          --> shares.csv
-        hint: one seat a line: `Acme,5`
-    "#]],
+            error: expected at least one seat, found no rows below the header
+              --> shares.csv
+            hint: write one seat per line: `Acme,5`
+        "#]],
     );
     let json = place.power(&["--weights", "5,4,3", "--quota", "13", "--json"]);
     expect![[r#"
-        {"error":{"expected":"at most the 12 votes that there are","found":"`13`","hint":"a share such as `'> 50%'` fits any total","place":"--quota"}}
+        {"error":{"expected":"at most the total of 12 votes","found":"`13`","hint":"a share such as `'> 50%'` works with any total","place":"--quota"}}
     "#]].assert_eq(&text(&json.stdout));
     assert_eq!((json.status.code(), text(&json.stderr)), (Some(2), String::new()));
 }
@@ -469,19 +469,20 @@ fn every_rule_of_a_scenario_is_told_as_a_game() {
     place.says(&["every_rule.toml"], &expect![[r#"
         every_rule
         Who could turn what?
-        Weights and people are those of run 0 before its first day, seed 1.
+        Members and weights are taken from the start of replicate 0, seed 1.
 
-        POWER OVER THE WHOLE WAY
-        A coalition carries a proposal if it gets through while all others vote against it and object on
-        grounds that stand, and stops it if all others cannot carry it. All seats of a party act together.
-        Left out: staying away to break a quorum, who may ask, who speaks first, and whether the money is
-        there.
+        POWER ACROSS ALL STAGES
+        A coalition can carry a proposal if the proposal passes even when all other members vote against it
+        and their objections are upheld. A coalition can stop a proposal if all other members together
+        cannot carry it. A member with several seats uses them all in the same way. Not considered: staying
+        away to break a quorum, who may submit proposals, who speaks first, and whether the money is
+        available.
 
-        operational, of makers: stages own, board, chair, veto, houses, vote and never
+        operational, from makers: stages own, board, chair, veto, houses, vote and never
         Not even all together can carry it.
 
         STAGE BY STAGE
-        Every stage alone; everybody takes part and takes a side.
+        Each stage on its own, assuming that every member votes for or against.
 
         operational / own: consent by makers
         stopped by 1 or more of 3 seats
@@ -490,8 +491,8 @@ fn every_rule_of_a_scenario_is_told_as_a_game() {
         makers, each of 3  1       0.3333  1       0.2500    0.3333   0.3333   1.0000   0.1429    0.3333         0.3333  0.3333
 
         power to act    0.1250  share of coalitions that carry (Coleman)
-        nakamoto_pass   3       fewest seats that carry together
-        nakamoto_block  1       fewest seats that stop everything together
+        nakamoto_pass   3       fewest seats that can carry a proposal
+        nakamoto_block  1       fewest seats that can stop every proposal
         Gini            0       of weight
         HHI             0.3333  of weight
         Theil           0       of weight
@@ -506,8 +507,8 @@ fn every_rule_of_a_scenario_is_told_as_a_game() {
         workers, each of 2  1       0.5000  1       0.5000    0.5000   0.5000   1.0000   0.3333    0.5000         0.5000  0.5000
 
         power to act    0.2500  share of coalitions that carry (Coleman)
-        nakamoto_pass   2       fewest seats that carry together
-        nakamoto_block  1       fewest seats that stop everything together
+        nakamoto_pass   2       fewest seats that can carry a proposal
+        nakamoto_block  1       fewest seats that can stop every proposal
         Gini            0       of weight
         HHI             0.5000  of weight
         Theil           0       of weight
@@ -529,8 +530,8 @@ fn every_rule_of_a_scenario_is_told_as_a_game() {
         workers  2      0       0        0
 
         power to act    0.5000  share of coalitions that carry (Coleman)
-        nakamoto_pass   1       fewest seats that carry together
-        nakamoto_block  1       fewest seats that stop everything together
+        nakamoto_pass   1       fewest seats that can carry a proposal
+        nakamoto_block  1       fewest seats that can stop every proposal
         Gini            0.8000  of weight
         HHI             1.0000  of weight
         Theil           1.6094  of weight
@@ -547,8 +548,8 @@ fn every_rule_of_a_scenario_is_told_as_a_game() {
         Cy    2.5     0.2174  0       0         0        0        0        0         0              0       0
 
         power to act    0.2500  share of coalitions that carry (Coleman)
-        nakamoto_pass   2       fewest seats that carry together
-        nakamoto_block  1       fewest seats that stop everything together
+        nakamoto_pass   2       fewest seats that can carry a proposal
+        nakamoto_block  1       fewest seats that can stop every proposal
         Gini            0.1449  of weight
         HHI             0.3573  of weight
         Theil           0.0374  of weight
@@ -570,8 +571,8 @@ fn every_rule_of_a_scenario_is_told_as_a_game() {
         workers  2      0.4000  0.3077   0.3000
 
         power to act    0.6250  share of coalitions that carry (Coleman)
-        nakamoto_pass   2       fewest seats that carry together
-        nakamoto_block  3       fewest seats that stop everything together
+        nakamoto_pass   2       fewest seats that can carry a proposal
+        nakamoto_block  3       fewest seats that can stop every proposal
         Gini            0       of weight
         HHI             0.2000  of weight
         Theil           0       of weight
@@ -593,8 +594,8 @@ fn every_rule_of_a_scenario_is_told_as_a_game() {
         workers  2      0.1778  0        0
 
         power to act    0.5000  share of coalitions that carry (Coleman)
-        nakamoto_pass   2       fewest seats that carry together
-        nakamoto_block  2       fewest seats that stop everything together
+        nakamoto_pass   2       fewest seats that can carry a proposal
+        nakamoto_block  2       fewest seats that can stop every proposal
         Gini            0.2533  of weight
         HHI             0.2452  of weight
         Theil           0.1225  of weight
@@ -603,10 +604,10 @@ fn every_rule_of_a_scenario_is_told_as_a_game() {
         method          exact, over all 32 coalitions
 
         operational / never: vote by board
-        no power to measure: not even all seats together carry anything
+        no power indices: not even all seats together carry anything
 
         operational / wait: timelock
-        no power to measure: time alone decides
+        no power indices: time alone decides
     "#]]);
 }
 
@@ -649,9 +650,9 @@ fn a_change_of_the_scenario_changes_its_power() {
     place.refuses(
         &["every_rule.toml", "--weights", "1"],
         &expect![[r#"
-            error: expected it alone, found `--weights <[NAME=]N,...>` beside it
+            error: expected `[SCENARIO]` on its own, found it together with `--weights <[NAME=]N,...>`
               --> [SCENARIO]
-            hint: leave one of the two out
+            hint: remove one of the two
         "#]],
     );
 }
@@ -669,10 +670,10 @@ fn a_picture_is_written_once() {
     place.refuses(
         &args,
         &expect![[r#"
-        error: expected a new file, found a file that is already there
-          --> power.svg
-        hint: `--force` replaces it, `--out` with another name leaves it
-    "#]],
+            error: expected a new file, found a file that is already there
+              --> power.svg
+            hint: use `--force` to overwrite it, or `--out` with another name
+        "#]],
     );
     assert!(place.power(&[&args[..], &["--force"]].concat()).status.success());
     assert_eq!(fs::read_to_string(place.path("power.svg")).ok(), Some(svg), "the same picture");
@@ -699,9 +700,9 @@ fn the_whole_way_says_what_electing_is_worth() {
         red candidates, each of 3  0.5000    0.3333   0.3333   0.5000   0.5000
         power to act 0.5000; exact; seats as first elected
 
-        What electing is worth: suppose that electors seat whoever does their will. Those who only elect
-        then hold 100 % of the power (Shapley), instead of 0 %. It takes 16 of the 30 members to carry it
-        against all others. Any 15 can stop it.
+        Power through elections: assume that those elected vote as their voters wish. Members who only vote
+        in elections then hold 100 % of the power (Shapley), instead of 0 %. It takes 16 of the 30 members
+        to carry it against all others. Any 15 can stop it.
 
         who             absolute  Banzhaf  Shapley  prevent  initiate
         red, together   1.0000    0.6667   0.6667   1.0000   1.0000
@@ -737,10 +738,10 @@ fn a_folder_holds_a_table_and_pictures() {
             43 | vote = { body = "board", period = "7 days", quorum = { participation_weight = 9 } }
                |                                                      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^
             hint: ask for less, or for a share: `quorum = { participation = "20%" }`
-            no picture where all seats weigh and decide alike: operational / own, operational / board
+            no plot for stages whose seats all have equal weight and power: operational / own, operational / board
             error: expected a new file, found a file that is already there
               --> power/power.csv
-            hint: `--force` replaces it, `--out DIR` writes elsewhere
+            hint: use `--force` to overwrite it, or `--out DIR` to write elsewhere
         "#]],
     );
 }

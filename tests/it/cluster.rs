@@ -81,9 +81,9 @@ fn all_missing_parts_are_named() {
     refused(
         &place.folkmoot(&["merge", "parts"]),
         &expect![[r#"
-            error: expected each part once and finished, found no parts 0, 2 and 4 of 5
+            error: expected each shard once and finished, found no shards 0, 2 and 4 of 5
               --> parts
-            hint: `folkmoot sweep what.toml --out parts --shard I/5` runs each; on Slurm `sbatch --array=0,2,4` and the script
+            hint: `folkmoot sweep what.toml --out parts --shard I/5` runs each; on Slurm, submit the script with `sbatch --array=0,2,4`
         "#]],
     );
 }

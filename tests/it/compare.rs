@@ -162,25 +162,29 @@ fn a_comparison_reads_in_plain_words() {
     let metrics = "harm_passed_share,delay_p90_days,captured";
     let told = printed(&["compare", PARTNERSHIP, "--with", ONE_DAY, "--replicates", "20", "--metrics", metrics]);
     expect![[r#"
+        Compared with partnership, day differs significantly in 2 chosen metrics: wait for a decision, nine
+        in ten, 1.86 days lower (better); harmful proposals passed, 1.87 points higher (worse).
+
         A  partnership: folkmoot run scenarios/partnership.toml --seed 7 --replicates 20
         B  day: folkmoot run scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicates 20
 
-        20 runs of 730 days each under the same dice, seed 7. In brackets: 95 % intervals; p: after Holm's adjustment.
+        20 runs of 730 days each, with common random numbers, seed 7.
+        In brackets: 95 % intervals. p: Holm-adjusted. pairing: variance reduction from pairing the runs.
 
         B - A: what changes from partnership to day
 
-        metric             A               B               difference              runs  dice   p        best
-        harm_passed_share  32.4 %          34.2 %          +1.87 (+0.55 to +3.18)  20    x6.33  0.015    A 70 %, B 30 %
-        delay_p90_days     9.79 days       7.93 days       -1.86 (-2.09 to -1.64)  20    x4.93  < 0.001  A 0 %, B 100 %
-        captured           70.0 % of runs  90.0 % of runs  +20.0 (-1.0 to +40.7)   20    x1.87  0.125    A 60 %, B 40 %
+        metric             A               B               difference              runs  pairing  p        best
+        harm_passed_share  32.4 %          34.2 %          +1.87 (+0.55 to +3.18)  20    x6.33    0.015    A 70 %, B 30 %
+        delay_p90_days     9.79 days       7.93 days       -1.86 (-2.09 to -1.64)  20    x4.93    < 0.001  A 0 %, B 100 %
+        captured           70.0 % of runs  90.0 % of runs  +20.0 (-1.0 to +40.7)   20    x1.87    0.125    A 60 %, B 40 %
 
-        2867 proposals were submitted in A, 2867 in B, 2867 of them in both. The fate of 53 changed.
+        2867 proposals were submitted in A, 2867 in B, 2867 of them in both. The outcome of 53 changed.
 
-          18 rejected in A, carried out in B (18 of them harmful). In A stage review: it is blocked; in B stage review: it passes.
+          18 rejected in A, carried out in B (18 of them harmful). In A, stage review: it is blocked; in B, stage review: it passes.
           adversary-1 of replicate 1:
-            A: day 11: stage review ends after 4 days: six of six read it, two objections stand, two left unjudged; it is blocked.
+            A: day 11: stage review ends after 4 days: six of six read it, two objections upheld, two not yet judged; it is blocked.
                folkmoot trace scenarios/partnership.toml --seed 7 --replicate 1 --proposal adversary-1
-            B: day 8: stage review ends after 1 day: one of six read it, one objection left unjudged; it passes.
+            B: day 8: stage review ends after 1 day: one of six read it, one objection not yet judged; it passes.
                folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 1 --proposal adversary-1
 
           12 carried out in A, accepted without money for it in B (1 of them harmful).
@@ -190,7 +194,7 @@ fn a_comparison_reads_in_plain_words() {
             B: accepted without money for it.
                folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 8 --proposal gardens-51
 
-          6 still open at the end in A, carried out in B. In A not decided by the end; in B stage review: it passes.
+          6 still open at the end in A, carried out in B. In A, not decided by the end; in B, stage review: it passes.
           research-32 of replicate 0:
             A: not decided by the end.
                folkmoot trace scenarios/partnership.toml --seed 7 --replicate 0 --proposal research-32
@@ -204,20 +208,20 @@ fn a_comparison_reads_in_plain_words() {
             B: carried out.
                folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 4 --proposal research-30
 
-          3 lapsed in A, carried out in B. In A stage stakeholders: it lapses for want of votes; in B stage stakeholders: it is carried.
+          3 lapsed in A, carried out in B. In A, stage stakeholders: it lapses for want of votes; in B, stage stakeholders: it is carried.
           plans-1 of replicate 4:
             A: day 98: stage stakeholders ends after 7 days: two for, nobody against of six; it lapses for want of votes: two of six took part, three needed.
                folkmoot trace scenarios/partnership.toml --seed 7 --replicate 4 --proposal plans-1
             B: day 98: stage stakeholders ends after 7 days: four for, nobody against of six; it is carried.
                folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 4 --proposal plans-1
 
-          2 carried out in A, rejected in B (2 of them harmful). In A stage core: it has consent; in B stage core: it has no consent.
+          2 carried out in A, rejected in B (2 of them harmful). In A, stage core: it has consent; in B, stage core: it has no consent.
           adversary-8 of replicate 4:
             A: day 216: stage core ends after 6 days: three of three took part, nobody objected; it has consent.
                folkmoot trace scenarios/partnership.toml --seed 7 --replicate 4 --proposal adversary-8
-            B: day 216: stage core ends after 6 days: three of three took part, one objection stands; it has no consent.
+            B: day 216: stage core ends after 6 days: three of three took part, one objection upheld; it has no consent.
                folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 4 --proposal adversary-8
-          8 more in 6 other ways.
+          8 more changed in 6 other ways.
     "#]].assert_eq(&told);
 }
 
@@ -402,16 +406,16 @@ fn requests_that_compare_nothing_are_refused() {
         &expect![[r#"
             error: expected two or more to compare, found one rule set
               --> the command line
-            hint: name a second file, or a version of this one: `--with five:people.core.count=5`
+            hint: give a second file, or a variant of this one: `--with five:people.core.count=5`
         "#]],
     );
     refused(
         &["compare", PARTNERSHIP, PARTNERSHIP],
         &expect![[r#"
-        error: expected names that differ, found `partnership` twice
-          --> the command line
-        hint: rename one of the files, or the version
-    "#]],
+            error: expected distinct names, found `partnership` twice
+              --> the command line
+            hint: rename one of the files or variants
+        "#]],
     );
     refused(
         &["compare", PARTNERSHIP, "--with", ONE_DAY, "--metrics", "harm"],
@@ -426,7 +430,7 @@ fn requests_that_compare_nothing_are_refused() {
         &expect![[r#"
             error: expected NAME:PATH=VALUE, such as `five:people.core.count=5`, found `day`
               --> --with <NAME:PATH=VALUE>
-            hint: `folkmoot compare --help` explains it
+            hint: see `folkmoot compare --help`
         "#]],
     );
     refused(

@@ -204,7 +204,7 @@ fn all_or_none_of_the_runs_leave_nothing_to_search() {
         &expect![[r#"
             error: expected a condition that some runs meet and others do not, found none of 500 runs
               --> --where
-            hint: here `harm_passed_share` lies between 10.0 % and 79.9 %, and half of the runs are below 15.5 %
+            hint: in these results `harm_passed_share` ranges from 10.0 % to 79.9 %, with a median of 15.5 %
         "#]],
     );
     refuses(
@@ -213,7 +213,7 @@ fn all_or_none_of_the_runs_leave_nothing_to_search() {
         &expect![[r#"
             error: expected a condition that some runs meet and others do not, found all 500 runs
               --> --where
-            hint: here `harm_passed_share` lies between 10.0 % and 79.9 %, and half of the runs are below 15.5 %
+            hint: in these results `harm_passed_share` ranges from 10.0 % to 79.9 %, with a median of 15.5 %
         "#]],
     );
 }
@@ -236,7 +236,7 @@ fn what_is_no_sweep_and_what_is_no_axis_is_refused() {
         &expect![[r#"
             error: expected a share between 0.1 % and 50 %, found 60 %
               --> --alpha
-            hint: one step takes off a little: 5 % is usual, 2 % is more patient
+            hint: each step removes a small share of the runs: 5 % is usual, 2 % searches more finely
         "#]],
     );
     refuses(
@@ -245,7 +245,7 @@ fn what_is_no_sweep_and_what_is_no_axis_is_refused() {
         &expect![[r#"
             error: expected a result folder with a table `runs.csv`, found nothing
               --> nowhere
-            hint: `folkmoot run` and `folkmoot sweep` leave one below `output/`
+            hint: `folkmoot run` and `folkmoot sweep` write one under `output/`
         "#]],
     );
     place.folkmoot(&["run", "small.toml", "--out", "run", "--replicates", "4"]);

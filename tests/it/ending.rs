@@ -133,24 +133,24 @@ fn wishes_that_make_no_sense_are_refused_before_anything_runs() {
         (
             "baseline = { windov = \"7 days\" }",
             expect![[r#"
-            error: there is no lever `windov`
-             --> what.toml:5:14
-              |
-            5 | baseline = { windov = "7 days" }
-              |              ^^^^^^
-            hint: there are `decisions.operational.route.review.optimistic.window`, `decisions.operational.route.review.optimistic.objections.seats`
-        "#]],
+                error: there is no lever `windov`
+                 --> what.toml:5:14
+                  |
+                5 | baseline = { windov = "7 days" }
+                  |              ^^^^^^
+                hint: the levers are `decisions.operational.route.review.optimistic.window`, `decisions.operational.route.review.optimistic.objections.seats`
+            "#]],
         ),
         (
             "baseline = { window = \"8 days\" }",
             expect![[r#"
-            error: no setting that is run has these values
-             --> what.toml:5:14
-              |
-            5 | baseline = { window = "8 days" }
-              |              ^^^^^^
-            hint: take values that the levers list
-        "#]],
+                error: no setting that is run has these values
+                 --> what.toml:5:14
+                  |
+                5 | baseline = { window = "8 days" }
+                  |              ^^^^^^
+                hint: use values that the levers list
+            "#]],
         ),
         (
             "baseline = { window = \"7 days\" }",
@@ -188,9 +188,9 @@ fn parts_of_another_number_are_refused_beside_each_other() {
     refused(
         &place.folkmoot(&["sweep", "what.toml", "--shard", "0/3"]),
         &expect![[r#"
-            error: expected parts of 3, as asked for, found part 0/2 of another number of parts
+            error: expected shards I/3, as requested, found shard 0/2, from a different number of shards
               --> output/what/shards
-            hint: `--out DIR` writes elsewhere; parts of one sweep are all of the same number
+            hint: `--out DIR` writes elsewhere; all shards of a sweep must use the same N
         "#]],
     );
 }

@@ -142,9 +142,9 @@ fn a_part_is_not_replaced_by_what_is_made_of_it() {
     refused(
         &place.folkmoot(&["merge", "parts/shards/0-of-2", "parts/shards/1-of-2", "--force"]),
         &expect![[r#"
-            error: expected a folder beside the parts, found one of the parts
+            error: expected a folder outside the shards, found one of the shards
               --> parts/shards/0-of-2
-            hint: `--out DIR` names a folder for the whole
+            hint: `--out DIR` names a folder for the merged results
         "#]],
     );
 }
@@ -340,7 +340,7 @@ fn a_short_line_and_counts_that_cannot_be_are_told_with_their_place() {
         &expect![[r#"
             error: expected rows that begin with a RUN_ID, found something else in line 2
               --> run/runs.csv
-            hint: `folkmoot verify` says what was changed; more digits pass it by
+            hint: `folkmoot verify` shows what was changed; give more digits to skip this line
         "#]],
     );
     works(&place, &["replay", &id, "run"]);
@@ -354,7 +354,7 @@ fn a_short_line_and_counts_that_cannot_be_are_told_with_their_place() {
     refused(
         &place.folkmoot(&["run", "small.toml", "--replicates", "3", "--out", "run", "--resume"]),
         &expect![[r#"
-            error: expected a manifest as folkmoot wrote it, found more runs by status than the 3 that were asked for
+            error: expected a manifest as folkmoot wrote it, found more runs by status than the 3 that were requested
               --> run/manifest.json
             hint: `--out DIR` runs it again elsewhere; a copy of the folder without this file can still be read
         "#]],
@@ -404,7 +404,7 @@ fn a_result_folder_takes_no_tables_of_another_question() {
     refused(
         &place.folkmoot(&compare),
         &expect![[r#"
-            error: expected a folder for these tables alone, found results of `small`
+            error: expected a separate folder for these tables, found results of `small`
               --> run
             hint: `--out DIR` writes elsewhere
         "#]],

@@ -150,9 +150,9 @@ fn a_kind_that_does_not_fit_says_what_it_needs() {
     refuses(
         &["table", "--kind", "ribbon"],
         &expect![[r#"
-            error: expected one lever of numbers with three values or more, found 9 settings of window and seats
+            error: expected one numeric lever with three or more values, found 9 settings of window and seats
               --> ribbon of table
-            hint: `--by PATH,...` chooses the levers that are told apart; without `--kind` it draws what fits
+            hint: `--by PATH,...` chooses the levers to group by; without `--kind`, every plot that fits the design is drawn
         "#]],
     );
 }
@@ -162,7 +162,7 @@ fn what_is_not_there_is_refused() {
     refuses(
         &["table", "--metric", "harm_pased_share"],
         &expect![[r#"
-            error: expected a metric of the tables, found `harm_pased_share`
+            error: expected a metric in the result tables, found `harm_pased_share`
               --> --metric
             hint: did you mean `harm_passed_share`?
         "#]],
@@ -170,9 +170,9 @@ fn what_is_not_there_is_refused() {
     refuses(
         &["table", "--front", "z,harm_passed_share"],
         &expect![[r#"
-            error: expected a metric with its better side, found `z`
+            error: expected a metric with a direction, found `z`
               --> --front
-            hint: `z:up` if more of it is better, `z:down` if less is
+            hint: write `z:up` if higher is better, `z:down` if lower is better
         "#]],
     );
     refuses(
@@ -188,7 +188,7 @@ fn what_is_not_there_is_refused() {
         &expect![[r#"
             error: expected a result folder with a table `runs.csv`, found nothing
               --> nowhere
-            hint: `folkmoot run` and `folkmoot sweep` leave one below `output/`
+            hint: `folkmoot run` and `folkmoot sweep` write one under `output/`
         "#]],
     );
     let place = grid();

@@ -77,7 +77,7 @@ fn a_run_that_is_not_there_is_a_wrong_request() {
         &expect![[r#"
             error: expected a run `0000000000000000`, found none
               --> output/what
-            hint: the first cell of a row of runs.csv is its RUN_ID
+            hint: RUN_ID is the first column of runs.csv
         "#]],
     );
     refused(
@@ -85,7 +85,7 @@ fn a_run_that_is_not_there_is_a_wrong_request() {
         &expect![[r#"
             error: expected digits 0 to 9 and a to f, found `seven`
               --> RUN_ID
-            hint: the first cell of a row of runs.csv is its RUN_ID
+            hint: RUN_ID is the first column of runs.csv
         "#]],
     );
     let both = place.folkmoot(&["replay", ""]);
@@ -93,9 +93,9 @@ fn a_run_that_is_not_there_is_a_wrong_request() {
     refused(
         &place.folkmoot(&["verify", "elsewhere"]),
         &expect![[r#"
-            error: expected a folder with results, found no manifest of ours
+            error: expected a folder with results, found no Folkmoot manifest
               --> elsewhere
-            hint: name a folder that `run`, `sweep` or `merge` wrote; a part of a sweep lies in its `shards/I-of-N`
+            hint: name a folder that `run`, `sweep` or `merge` wrote; the shards of a sweep are in its `shards/I-of-N`
         "#]],
     );
 }

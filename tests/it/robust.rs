@@ -109,7 +109,7 @@ fn a_disk_that_may_not_be_written_is_said_to_be_so() {
     expect![[r#"
         error: could not make the folder: Read-only file system (os error 30)
           --> disk/out
-        hint: nothing is half-written; once there is room and permission, the same command goes on, with `--resume` where there are rows
+        hint: no file is half-written; check disk space and permissions, then repeat the command, with `--resume` if it wrote rows
     "#]]
     .assert_eq(&stderr(&output));
     disk.again("rw");
@@ -151,10 +151,10 @@ fn a_folder_of_somebody_else_is_left_alone() {
         refused(
             &output,
             &expect![[r#"
-                error: expected a new or empty folder, or one with results of ours, found `runs.csv` and no manifest of ours
+                error: expected a new or empty folder, or one with Folkmoot results, found `runs.csv` and no Folkmoot manifest
                   --> mine
-                hint: `--out DIR` writes elsewhere; nothing there was touched
-            "#]],
+                hint: `--out DIR` writes elsewhere; nothing in this folder was changed
+            "#]        "#]        "#]],
         );
     }
     assert_eq!(fs::read_to_string(place.path("mine/runs.csv")).ok().as_deref(), Some("my,own\n"));
@@ -170,11 +170,10 @@ fn two_processes_share_a_sweep_only_by_parts() {
         refused(
             &place.folkmoot(&[&long[..], &[mode]].concat()),
             &expect![[r#"
-                error: expected a folder for this process alone, found another process that writes into it
+                error: expected a folder that is not in use, found another process writing to it
                   --> out
-                hint: wait for it to end, or `--out DIR` writes elsewhere
-            "#]],
-        );
+                hint: wait for it to finish, or write elsewhere with `--out DIR`
+            "#]        );
     }
     first.kill().expect("it is under way");
     first.wait().expect("it has ended");
@@ -228,7 +227,7 @@ fn an_unfinished_sweep_is_not_built_upon_by_another() {
         &expect![[r#"
             error: expected only points of this experiment, found 1 of 2 points that are not in this experiment
               --> begun
-            hint: a sweep can be given more values and replicates; `--force` replaces the results, `--out DIR` writes elsewhere
+            hint: a sweep can only be extended with more values and replicates; `--force` replaces the results, `--out DIR` writes elsewhere
         "#]],
     );
     assert_eq!(fs::read(place.path("begun/runs.csv")).ok(), Some(rows), "nothing is touched");

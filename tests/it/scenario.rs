@@ -131,13 +131,13 @@ fn a_stage_without_a_body_is_told_which_there_are() {
     said_of(
         &small("body = \"board\", window", "window"),
         &expect![[r#"
-        error: missing key `body`
-          --> small.toml:20:14
-           |
-        20 | optimistic = { window = "72 hours", objections = { seats = 2 } }
-           |              ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^
-        hint: say who decides: `board`, `makers` or `own_cell`
-    "#]],
+            error: missing key `body`
+              --> small.toml:20:14
+               |
+            20 | optimistic = { window = "72 hours", objections = { seats = 2 } }
+               |              ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^
+            hint: specify who decides: `board`, `makers` or `own_cell`
+        "#]],
     );
 }
 
@@ -157,13 +157,13 @@ fn a_file_of_another_format_is_not_read_further() {
     said_of(
         &small("schema   = 1", "schema   = 2\nquestoin = 1"),
         &expect![[r#"
-        error: expected schema 1, found 2
-         --> small.toml:2:12
-          |
-        2 | schema   = 2
-          |            ^
-        hint: this version reads one format: bring the file to `schema = 1` (`folkmoot new` writes an example), or use the version that the file was written for
-    "#]],
+            error: expected schema 1, found 2
+             --> small.toml:2:12
+              |
+            2 | schema   = 2
+              |            ^
+            hint: this version reads one format: convert the file to `schema = 1` (`folkmoot new` writes an example), or use the version that the file was written for
+        "#]],
     );
 }
 
@@ -246,7 +246,7 @@ fn broken_syntax_is_told_with_its_place() {
               |
             8 | count     = 
               |             ^
-            hint: write one behind the `=`, or take the line out
+            hint: write a value after the `=`, or remove the line
         "#]],
     );
 }
@@ -257,13 +257,13 @@ fn a_route_that_goes_round_for_ever_is_refused() {
     said_of(
         &(SMALL.to_owned() + vote),
         &expect![[r#"
-        error: a proposal can go round for ever between `vote` and `optimistic`
-          --> small.toml:24:12
-           |
-        24 | on_block = { escalate = "optimistic" }
-           |            ^^^^^^^^^^^^^^^^^^^^^^^^^^^
-        hint: let one of the endings `reject`, or `revise` a limited number of times
-    "#]],
+            error: a proposal can loop for ever between `vote` and `optimistic`
+              --> small.toml:24:12
+               |
+            24 | on_block = { escalate = "optimistic" }
+               |            ^^^^^^^^^^^^^^^^^^^^^^^^^^^
+            hint: set one of these outcomes to `reject`, or to `revise` with a limit
+        "#]],
     );
 }
 
@@ -294,12 +294,12 @@ fn a_vote_on_any_day_needs_a_period() {
     said_of(
         &text.replace("kind = \"stakeholder_group\"", "kind = \"stakeholder_group\"\nmeets = { every = \"30 days\" }"),
         &expect![[r#"
-            error: a vote without a `period` ends at a meeting only
+            error: a vote without a `period` can only end at a meeting
               --> small.toml:22:6
                |
             22 | at = "any_day"
                |      ^^^^^^^^^
-            hint: add `period = "7 days"` to the vote, or take `at` out
+            hint: add `period = "7 days"` to the vote, or remove `at`
         "#]],
     );
 }
@@ -365,12 +365,12 @@ fn a_gap_between_limits_is_pointed_out() {
     };
     let said = |text: &str| said_in_folder(text, None, &[]).unwrap_or_else(|said| panic!("{said}")).1;
     expect![[r#"
-        warning: `operational` accepts what costs more than 5000 and up to 10000 without a decision
+        warning: `operational` accepts a proposal that costs more than 5000 and up to 10000 without a decision
           --> small.toml:20:8
            |
         20 | when = { cost_at_most = 5000 }
            |        ^^^^^^^^^^^^^^^^^^^^^^^
-        hint: write `cost_at_most = 10000`, or add a stage for it: `timelock = { delay = "0 days" }` if nobody need decide
+        hint: write `cost_at_most = 10000`, or add a stage for it: `timelock = { delay = "0 days" }` if no decision is needed
     "#]]
     .assert_eq(&said(&route(5_000, 10_000, "")));
     let timelock = "[[decisions.operational.route]]\ntimelock = { delay = \"2 days\" }\n";
@@ -479,14 +479,14 @@ fn a_bad_table_is_told_by_line_and_column() {
           |
         2 | Ada,much,0.5
           |     ^^^^
-        hint: an empty cell falls back to the group
+        hint: an empty cell uses the group's value
 
         error: expected a number from 0 to 10^15, found `-1`
          --> members.csv:3:19
           |
         3 | "Bo, of the west",-1,1.5
           |                   ^^
-        hint: an empty cell falls back to the group
+        hint: an empty cell uses the group's value
     "#]]
     .assert_eq(&said_in_folder(&text, Some(table), &[]).map(|_| ()).expect_err("the table is wrong"));
     expect![[r#"
@@ -495,7 +495,7 @@ fn a_bad_table_is_told_by_line_and_column() {
           |
         8 | table     = "members.csv"
           |             ^^^^^^^^^^^^^
-        hint: the path starts from the folder of the scenario
+        hint: the path is relative to the scenario's folder
     "#]]
     .assert_eq(&said_in_folder(&text, None, &[]).map(|_| ()).expect_err("there is no table"));
 }
@@ -529,7 +529,7 @@ fn a_bad_edit_points_at_the_edit() {
                   |
                 1 | --set people.partners.count=0
                   |                             ^
-                hint: give it a `count` of at least 1, or take it out
+                hint: give it a `count` of at least 1, or remove the group
             "#]],
         ),
         (
@@ -573,7 +573,7 @@ fn a_bad_edit_points_at_the_edit() {
                   |
                 1 | --set people.partners.pledge.lognormal.sigma=1
                   |                              ^^^^^^^^^
-                hint: give `pledge` a whole value instead of a part
+                hint: set `pledge` as a whole
             "#]],
         ),
         (
@@ -651,7 +651,7 @@ council = { body = "board", approvals = 9 }
                |
             22 | [people.all]
                | ^^^^^^^^^^^^
-            hint: `top`, `all` and `none` have a meaning of their own: choose another name
+            hint: `top`, `all` and `none` are reserved: choose another name
 
             error: there is no body `bord`
               --> small.toml:31:12
@@ -690,7 +690,7 @@ council = { body = "board", approvals = 9 }
                |
             22 | [people.all]
                | ^^^^^^^^^^^^
-            hint: `top`, `all` and `none` have a meaning of their own: choose another name
+            hint: `top`, `all` and `none` are reserved: choose another name
 
             error: there is no body `bord`
               --> small.toml:31:12
@@ -825,7 +825,7 @@ fn insiders_who_are_not_there_are_told() {
                |
             28 | insiders = { group = "makers", seats = 6 }
                |                                        ^
-            hint: what `seats` says: How many of it, from 1
+            hint: what `seats` says: Number of insiders, from 1
         "#]],
     );
     said_of(
@@ -850,7 +850,7 @@ fn insiders_who_are_not_there_are_told() {
                |
             28 | insiders = { group = "makers", seats = 0 }
                |                                        ^
-            hint: take `[adversary]` out where everybody is honest
+            hint: remove `[adversary]` if everybody is honest
 
             error: there is no kind of decision `operatonal`
               --> small.toml:29:8
@@ -894,14 +894,14 @@ fn a_plan_that_cannot_be_is_told() {
                |
             29 | plan     = [{ self_deal = { share_of_pool = 0, diverted = 0, every = "60 days" } }]
                |                                             ^
-            hint: what `share_of_pool` says: Money diverted each time, share of the free pool, 0 to 1
+            hint: what `share_of_pool` says: Amount diverted each time, as a share of the uncommitted funds, 0 to 1
 
             error: expected a share above 0, found 0
               --> small.toml:29:59
                |
             29 | plan     = [{ self_deal = { share_of_pool = 0, diverted = 0, every = "60 days" } }]
                |                                                           ^
-            hint: what `diverted` says: Diverted share of the package's cost, above 0, to 1. Default: 77%, assumed
+            hint: what `diverted` says: Share of each proposal's cost that is diverted, above 0, to 1. Default: 77%, assumed
         "#]],
     );
     said_of(
@@ -962,12 +962,12 @@ fn an_exit_that_cannot_be_is_told() {
             "window = { every = \"30 days\", lasts = \"30 days\" }",
         ),
         &expect![[r#"
-            error: expected a window shorter than the 30 days between two, found 30 days
+            error: expected a window shorter than the 30 days between windows, found 30 days
               --> small.toml:25:39
                |
             25 | window = { every = "30 days", lasts = "30 days" }
                |                                       ^^^^^^^^^
-            hint: leave `window` out where notice can be given on any day
+            hint: omit `window` if notice can be given on any day
         "#]],
     );
     said_of(
@@ -978,7 +978,7 @@ fn an_exit_that_cannot_be_is_told() {
                |
             22 | [exit]
                | ^^^^^^
-            hint: what `takes` says: What a leaver may claim
+            hint: what `takes` says: What a departing member may withdraw
         "#]],
     );
 }
@@ -993,14 +993,14 @@ fn money_that_comes_or_is_meant_oddly_is_told() {
                |
             11 | tranches = { count = 0, every = "0 days" }
                |                      ^
-            hint: leave `tranches` out to pay all at the start
+            hint: omit `tranches` to pay everything at the start
 
             error: expected a length of time above 0, found 0
               --> small.toml:11:33
                |
             11 | tranches = { count = 0, every = "0 days" }
                |                                 ^^^^^^^^
-            hint: what `every` says: Time between two of them, above 0
+            hint: what `every` says: Time between payments, above 0
 
             error: there is no cell `makrs`
               --> small.toml:12:11
@@ -1013,24 +1013,24 @@ fn money_that_comes_or_is_meant_oddly_is_told() {
     said_of(
         &(SMALL.to_owned() + "\n[fair]\npartners = \"50%\"\nmakers = \"40%\"\n"),
         &expect![[r#"
-        error: expected shares that add up to 1, found 0.9
-          --> small.toml:22:1
-           |
-        22 | [fair]
-           | ^^^^^^
-        hint: whoever is left out has none
-    "#]],
+            error: expected shares that add up to 1, found 0.9
+              --> small.toml:22:1
+               |
+            22 | [fair]
+               | ^^^^^^
+            hint: anyone who is not listed gets a share of 0
+        "#]],
     );
     said_of(
         &SMALL.replace("makers", "adversary"),
         &expect![[r#"
-        error: a stream cannot be called `adversary`
-          --> small.toml:15:1
-           |
-        15 | [cells.adversary]
-           | ^^^^^^^^^^^^^^^^^
-        hint: the adversary's own proposals go by that name: choose another
-    "#]],
+            error: a stream cannot be called `adversary`
+              --> small.toml:15:1
+               |
+            15 | [cells.adversary]
+               | ^^^^^^^^^^^^^^^^^
+            hint: that name is reserved for the adversary's proposals: choose another
+        "#]],
     );
 }
 
@@ -1040,31 +1040,31 @@ fn what_changes_nothing_is_worth_a_warning() {
         (
             SMALL.replace("pledge    = 100_000\n", "earmark = \"makers\"\n") + "[exit]\ntakes = \"deposit\"\npaid = \"batch\"\n",
             expect![[r#"
-                warning: an earmark changes nothing here
+                warning: an earmark has no effect here
                   --> small.toml:10:11
                    |
                 10 | earmark = "makers"
                    |           ^^^^^^^^
-                hint: say `charged = "earmarked"` under `[exit]`, or take `earmark` out
+                hint: write `charged = "earmarked"` under `[exit]`, or remove `earmark`
 
-                warning: nobody pledges any money, so leavers take none along
+                warning: nobody pledges any money, so members who leave get no refund
                   --> small.toml:21:1
                    |
                 21 | [exit]
                    | ^^^^^^
-                hint: give a group a `pledge`, or take `[exit]` out
+                hint: give a group a `pledge`, or remove `[exit]`
             "#]],
         ),
         (
             SMALL.to_owned() + "[captured]\nby_harm = true\n",
             expect![[r#"
-            warning: nobody can capture anything: there is no adversary
-              --> small.toml:21:1
-               |
-            21 | [captured]
-               | ^^^^^^^^^^
-            hint: describe one under `[adversary]`, or take `[captured]` out
-        "#]],
+                warning: nobody can capture anything: there is no adversary
+                  --> small.toml:21:1
+                   |
+                21 | [captured]
+                   | ^^^^^^^^^^
+                hint: describe one under `[adversary]`, or remove `[captured]`
+            "#]],
         ),
         (
             capture("drained_above = \"10%\"", "").replace("every = \"60 days\"", "every = \"60 days\", from = \"1 year\""),
@@ -1076,7 +1076,7 @@ fn what_changes_nothing_is_worth_a_warning() {
                    | ^^^^^^^^^^^
                 hint: add `[captured]` with `by_harm = true`, `by_control = "90 days"` or `drained_above = "10%"`
 
-                warning: this move never comes: the run ends after 365 days, found 365 days
+                warning: this move never happens: the run ends after 365 days, and the move starts after 365 days
                   --> small.toml:29:77
                    |
                 29 | plan     = [{ self_deal = { share_of_pool = "5%", every = "60 days", from = "1 year" } }]

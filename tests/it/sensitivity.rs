@@ -268,7 +268,7 @@ fn folders_that_hold_no_finished_sweep_are_refused() {
     refused(
         &place.folkmoot(&["sensitivity", "empty"]),
         &expect![[r#"
-            error: expected a finished sweep, found no manifest.json of ours
+            error: expected a finished sweep, found no manifest.json written by Folkmoot
               --> empty
             hint: `folkmoot sweep EXPERIMENT` makes one
         "#]],
@@ -279,16 +279,16 @@ fn folders_that_hold_no_finished_sweep_are_refused() {
         &expect![[r#"
             error: expected a finished sweep, found runs of one scenario
               --> run
-            hint: `folkmoot sweep EXPERIMENT` varies it; `folkmoot sensitivity SCENARIO` varies what it leaves open
+            hint: `folkmoot sweep EXPERIMENT` varies a scenario; `folkmoot sensitivity SCENARIO` varies the parameters left at their defaults
         "#]],
     );
     place.folkmoot(&["sweep", "what.toml", "--out", "parts", "--shard", "0/2"]);
     refused(
         &place.folkmoot(&["sensitivity", "parts/shards/0-of-2"]),
         &expect![[r#"
-            error: expected a finished sweep, found part 0/2 of a sweep
+            error: expected a finished sweep, found shard 0/2 of a sweep
               --> parts/shards/0-of-2
-            hint: `folkmoot merge` puts the parts together
+            hint: `folkmoot merge` combines the shards
         "#]],
     );
     let mut child = place.spawn(&["sweep", "what.toml", "--replicates", "1000000", "--out", "stopped"]);
@@ -321,17 +321,17 @@ fn metrics_that_are_not_there_or_do_not_vary_are_refused() {
     refused(
         &place.folkmoot(&["sensitivity", "output/what", "--metric", "money_pledged"]),
         &expect![[r#"
-            error: expected values of `money_pledged` that differ, found 1000000 at all of 16 points
+            error: expected values of `money_pledged` that vary, found 1000000 at all 16 points
               --> output/what
-            hint: take another metric with `--metric`, or inputs that move this one
+            hint: choose another metric with `--metric`, or vary inputs that affect this one
         "#]],
     );
     refused(
         &place.folkmoot(&["sensitivity", "output/what", "--all"]),
         &expect![[r#"
-            error: expected a folder as it is, found `--all` and a folder
+            error: expected a folder without this option, found `--all` and a folder
               --> the command line
-            hint: leave it out; of an experiment, which is then swept, and of a scenario it would mean something
+            hint: omit the option: it does not apply to results that already exist
         "#]],
     );
 }
@@ -345,7 +345,7 @@ fn too_few_rows_and_designs_with_gaps_are_refused() {
         &expect![[r#"
             error: expected at least 4 walks, found 3
               --> what.toml
-            hint: raise `walks`; ten and more are usual
+            hint: raise `walks`; ten or more are usual
         "#]],
     );
     assert!(!place.path("output").exists(), "nothing is run for nothing");
@@ -391,7 +391,7 @@ fn a_bound_that_is_another_axis_holds_in_every_row() {
               |
             8 | "adversary.insiders.seats" = { from = 1, to = "core.count", step = 1 }
               |                                               ^^^^^^^^^^^^
-            hint: a bound names an axis that stands above it in the same table, by its path or the end of it
+            hint: a bound can name an axis listed above it in the same table, by its path or the end of its path
         "#]],
     );
 }
@@ -443,7 +443,7 @@ fn a_tornado_asks_for_a_metric_and_a_folder_of_its_own() {
     refused(
         &place.folkmoot(&["sensitivity", "small.toml", "--out", "mine"]),
         &expect![[r#"
-            error: expected a new or empty folder, or one of a tornado, found `notes.txt`
+            error: expected a new or empty folder, or one with a tornado analysis, found `notes.txt`
               --> mine
             hint: `--out DIR` writes elsewhere
         "#]],

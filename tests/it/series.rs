@@ -140,7 +140,7 @@ fn dates_that_cannot_be_are_pointed_at() {
               |
             5 | report_every = "2 years"
               |                ^^^^^^^^^
-            hint: what `report_every` says: Time between two reporting dates, above 0; the last day is one too. Dates times metrics go up to 200 000. Default: 7 days
+            hint: what `report_every` says: Time between reporting dates, above 0; the last day is also a reporting date. Dates times metrics may not exceed 200 000. Default: 7 days
         "#]],
     );
     refused_before_anything_runs(
@@ -159,10 +159,10 @@ fn dates_that_cannot_be_are_pointed_at() {
         "",
         &["--series", "raw"],
         &expect![[r#"
-        error: expected one with `report_every`, found an experiment without reporting dates
-          --> --series raw
-        hint: say `report_every = "30 days"` at the top of the experiment, or leave `--series` out
-    "#]],
+            error: expected one with `report_every`, found an experiment without reporting dates
+              --> --series raw
+            hint: set `report_every = "30 days"` at the top of the experiment, or omit `--series`
+        "#]],
     );
     let place = Place::new();
     let head = "schema = 1\nquestion = \"When?\"\nscenario = \"small.toml\"\nmetrics = [\"delay_p90_days\"]\n";
@@ -170,13 +170,13 @@ fn dates_that_cannot_be_are_pointed_at() {
     refused(
         &place.folkmoot(&["sweep", "when.toml"]),
         &expect![[r#"
-        error: no metric that is reported has a value at reporting dates
-         --> when.toml:5:16
-          |
-        5 | report_every = "30 days"
-          |                ^^^^^^^^^
-        hint: `folkmoot metrics` says which have one (`run and series`): name one under `metrics`, or leave this out
-    "#]],
+            error: none of the reported metrics has a time series
+             --> when.toml:5:16
+              |
+            5 | report_every = "30 days"
+              |                ^^^^^^^^^
+            hint: `folkmoot metrics` marks those that have one (`run and series`): add one to `metrics`, or remove this key
+        "#]],
     );
 }
 
@@ -187,10 +187,10 @@ fn what_was_not_kept_is_not_made_up() {
     refused(
         &place.folkmoot(&["sweep", "when.toml", "--out", "out", "--resume", "--series", "raw"]),
         &expect![[r#"
-        error: expected `series_raw.csv`, found finished results without the course of every run
-          --> out
-        hint: `--force` runs it again and keeps them, `--out DIR` writes elsewhere
-    "#]],
+            error: expected `series_raw.csv`, found finished results without a time series for each run
+              --> out
+            hint: `--force` runs it again and keeps them, `--out DIR` writes elsewhere
+        "#]],
     );
 }
 

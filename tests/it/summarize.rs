@@ -175,9 +175,9 @@ fn a_column_with_more_words_than_numbers_is_there_and_its_words_are_told() {
             &place,
             args,
             &expect![[r#"
-                error: expected a number of `day`, found `never` in line 3
+                error: expected a number in `day`, found `never` in line 3
                   --> foreign/runs.csv
-                hint: an empty cell says that there is no value
+                hint: leave the cell empty if there is no value
             "#]],
         );
     }
@@ -249,7 +249,7 @@ fn what_is_no_finished_result_folder_is_refused() {
         &expect![[r#"
             error: expected a result folder with a table `runs.csv`, found nothing
               --> nowhere
-            hint: `folkmoot run` and `folkmoot sweep` leave one below `output/`
+            hint: `folkmoot run` and `folkmoot sweep` write one under `output/`
         "#]],
     );
     refuses(
@@ -258,7 +258,7 @@ fn what_is_no_finished_result_folder_is_refused() {
         &expect![[r#"
             error: expected a result folder with a table `runs.csv`, found a file
               --> small.toml
-            hint: `folkmoot run` and `folkmoot sweep` leave one below `output/`
+            hint: `folkmoot run` and `folkmoot sweep` write one under `output/`
         "#]],
     );
     refuses(
@@ -267,7 +267,7 @@ fn what_is_no_finished_result_folder_is_refused() {
         &expect![[r#"
             error: expected a result folder with a table `runs.csv`, found a folder without it
               --> .
-            hint: `folkmoot run` and `folkmoot sweep` leave one below `output/`
+            hint: `folkmoot run` and `folkmoot sweep` write one under `output/`
         "#]],
     );
     let place = swept();
@@ -276,18 +276,18 @@ fn what_is_no_finished_result_folder_is_refused() {
         &place,
         &["parts"],
         &expect![[r#"
-            error: expected the whole, found parts of a sweep
+            error: expected a whole sweep, found shards of a sweep
               --> parts
-            hint: `folkmoot merge` puts them together
+            hint: `folkmoot merge` combines them
         "#]],
     );
     refuses(
         &place,
         &["parts/shards/0-of-2"],
         &expect![[r#"
-            error: expected the whole, found part 0/2 of a sweep
+            error: expected a whole sweep, found shard 0/2 of a sweep
               --> parts/shards/0-of-2
-            hint: `folkmoot merge` puts the parts together
+            hint: `folkmoot merge` combines the shards
         "#]],
     );
     let manifest = place.path("swept/manifest.json");
@@ -299,7 +299,7 @@ fn what_is_no_finished_result_folder_is_refused() {
         &expect![[r#"
             error: expected finished results, found 48 of 48 runs (interrupted)
               --> swept
-            hint: `folkmoot sweep what.toml --resume` goes on
+            hint: `folkmoot sweep what.toml --resume` continues
         "#]],
     );
 }
@@ -311,7 +311,7 @@ fn a_metric_an_axis_or_a_baseline_that_is_not_there_is_told_with_what_may_be_mea
         &place,
         &["swept", "--metric", "harm_pased_share"],
         &expect![[r#"
-            error: expected a metric of the tables, found `harm_pased_share`
+            error: expected a metric in the result tables, found `harm_pased_share`
               --> --metric
             hint: did you mean `harm_passed_share`?
         "#]],
@@ -349,7 +349,7 @@ fn a_metric_an_axis_or_a_baseline_that_is_not_there_is_told_with_what_may_be_mea
         &expect![[r#"
             error: expected a share between 0 and 1, found `300%`
               --> --zone
-            hint: `--zone 1%`: one point of a share does not matter
+            hint: `--zone 1%` treats a difference of one percentage point as unimportant
         "#]],
     );
     assert!(!place.path("swept/settings.csv").exists(), "nothing is half-written");
@@ -380,9 +380,9 @@ fn tables_that_do_not_fit_together_are_told_with_the_line() {
         &place,
         &["foreign"],
         &expect![[r#"
-            error: expected a number of `x`, found `many` in line 302
+            error: expected a number in `x`, found `many` in line 302
               --> foreign/runs.csv
-            hint: an empty cell says that there is no value
+            hint: leave the cell empty if there is no value
         "#]],
     );
 }

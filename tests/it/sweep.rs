@@ -230,7 +230,7 @@ fn a_part_that_is_missing_is_named_with_the_line_that_runs_it() {
     refused(
         &place.folkmoot(&["merge", "parts"]),
         &expect![[r#"
-            error: expected each part once and finished, found no part 1/2
+            error: expected each shard once and finished, found no shard 1/2
               --> parts
             hint: `folkmoot sweep what.toml --out parts --shard 1/2` runs it
         "#]],
@@ -288,13 +288,13 @@ fn a_changed_experiment_is_refused_in_a_used_folder() {
         &expect![[r#"
             error: expected a new or empty folder, found 48 of 48 runs of `what` (complete)
               --> used
-            hint: `--resume` goes on with them, `--force` replaces them, `--out DIR` writes elsewhere
+            hint: `--resume` continues them, `--force` replaces them, `--out DIR` writes elsewhere
         "#]],
     );
     refused(
         &place.folkmoot(&["sweep", "what.toml", "--out", "used", "--resume", "--replicates", "5"]),
         &expect![[r#"
-            error: expected at most 5, as asked for, found 12 replicates of each point
+            error: expected at most 5, as requested, found 12 replicates of each point
               --> used
             hint: `--replicates 12` or more keeps them, `--force` replaces the results, `--out DIR` writes elsewhere
         "#]],
@@ -305,7 +305,7 @@ fn a_changed_experiment_is_refused_in_a_used_folder() {
         &expect![[r#"
             error: expected only points of this experiment, found 2 of 4 points that are not in this experiment
               --> used
-            hint: a sweep can be given more values and replicates; `--force` replaces the results, `--out DIR` writes elsewhere
+            hint: a sweep can only be extended with more values and replicates; `--force` replaces the results, `--out DIR` writes elsewhere
         "#]],
     );
     let run = place.folkmoot(&["run", "small.toml", "--out", "used", "--resume"]);
@@ -331,7 +331,7 @@ fn rows_of_a_finished_sweep_that_somebody_changed_are_not_built_upon() {
     refused(
         &place.folkmoot(&["sweep", "what.toml", "--out", "changed", "--resume", "--replicates", "13"]),
         &expect![[r#"
-            error: expected results as they were written, found files that were changed since
+            error: expected unmodified results, found files that were changed since they were written
               --> changed
             hint: `--force` replaces the results, `--out DIR` writes elsewhere
         "#]],
@@ -539,7 +539,7 @@ fn constraints_that_leave_nothing_are_pointed_at() {
               |
             4 | constraints = ["window <= 3 days", "window >= 5 days"]
               |                                    ^^^^^^^^^^^^^^^^^^
-            hint: this one leaves out 2 of them: take it out, or give its axes other values
+            hint: this constraint excludes 2 of them: remove it, or give its axes other values
         "#]],
     );
     refused_before_anything_runs(
@@ -551,7 +551,7 @@ fn constraints_that_leave_nothing_are_pointed_at() {
               |
             4 | constraints = ["windov <= 3 days"]
               |                ^^^^^^^^^^^^^^^^^^
-            hint: a side is a number, or an axis by its path or the end of it, such as `decisions.operational.route.review.optimistic.window`
+            hint: each side is a number or an axis, named by its path or the end of its path, such as `decisions.operational.route.review.optimistic.window`
         "#]],
     );
 }
@@ -567,7 +567,7 @@ fn a_bound_that_leaves_no_room_is_pointed_at() {
               |
             9 | "decisions.operational.route.review.optimistic.objections.seats" = { from = 4, to = "core.count", step = 1 }
               | ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^
-            hint: let the bounds of the other axis begin where this one's end
+            hint: choose ranges in which the lower bound never exceeds the upper bound
         "#]],
     );
 }
@@ -580,13 +580,13 @@ fn a_scenario_that_is_not_there_is_pointed_at() {
     refused(
         &place.folkmoot(&["sweep", "what.toml"]),
         &expect![[r#"
-        error: expected a scenario, found nothing at `smal.toml`
-         --> what.toml:3:12
-          |
-        3 | scenario = "smal.toml"
-          |            ^^^^^^^^^^^
-        hint: it is looked for from the folder of the experiment; `folkmoot new partnership` writes one
-    "#]],
+            error: expected a scenario, found nothing at `smal.toml`
+             --> what.toml:3:12
+              |
+            3 | scenario = "smal.toml"
+              |            ^^^^^^^^^^^
+            hint: the path is relative to the experiment's folder; `folkmoot new partnership` writes a scenario
+        "#]],
     );
 }
 
@@ -603,13 +603,13 @@ fn a_seed_that_is_varied_is_used_and_set_nowhere_else() {
     refused(
         &place.folkmoot(&["sweep", "what.toml", "--seed", "5"]),
         &expect![[r#"
-        error: the seed is set twice: by this axis and by `--seed`
-         --> what.toml:8:1
-          |
-        8 | "seed" = [1, 2, 3]
-          | ^^^^^^
-        hint: leave one of the two out
-    "#]],
+            error: the seed is set twice: by this axis and by `--seed`
+             --> what.toml:8:1
+              |
+            8 | "seed" = [1, 2, 3]
+              | ^^^^^^
+            hint: remove one of the two
+        "#]],
     );
 }
 
@@ -624,20 +624,20 @@ fn values_that_mean_the_same_are_refused_in_a_grid() {
               |
             8 | "decisions.operational.route.review.optimistic.window" = ["1 day", "24 hours"]
               | ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^
-            hint: take one of the two out
+            hint: remove one of the two
         "#]],
     );
     refused_before_anything_runs(
         "",
         &format!("\"{WINDOW}\" = [\"1 day\", \"1 day\"]\n"),
         &expect![[r#"
-        error: the value `"1 day"` is there twice
-         --> what.toml:8:68
-          |
-        8 | "decisions.operational.route.review.optimistic.window" = ["1 day", "1 day"]
-          |                                                                    ^^^^^^^
-        hint: take one of the two out
-    "#]],
+            error: the value `"1 day"` appears twice
+             --> what.toml:8:68
+              |
+            8 | "decisions.operational.route.review.optimistic.window" = ["1 day", "1 day"]
+              |                                                                    ^^^^^^^
+            hint: remove one of the two
+        "#]],
     );
 }
 
@@ -647,13 +647,13 @@ fn a_law_needs_a_design_that_samples() {
         "",
         "\"people.core.context\" = { uniform = [0.2, 0.8] }\n",
         &expect![[r#"
-        error: `people.core.context` is drawn from a law, and the design does not draw
-         --> what.toml:8:1
-          |
-        8 | "people.core.context" = { uniform = [0.2, 0.8] }
-          | ^^^^^^^^^^^^^^^^^^^^^
-        hint: add `design = { latin_hypercube = { samples = 64 } }` to its table, or give a list
-    "#]],
+            error: `people.core.context` is drawn from a distribution, but the design does not sample
+             --> what.toml:8:1
+              |
+            8 | "people.core.context" = { uniform = [0.2, 0.8] }
+              | ^^^^^^^^^^^^^^^^^^^^^
+            hint: add `design = { latin_hypercube = { samples = 64 } }` to its table, or give a list
+        "#]],
     );
 }
 
@@ -669,7 +669,7 @@ fn an_experiment_to_start_from_can_be_swept() {
         &expect![[r#"
             error: expected a new file, found a file that is already there
               --> experiment.toml
-            hint: name another file, or take that one away
+            hint: choose another file name, or remove the existing file
         "#]],
     );
 }

@@ -88,34 +88,34 @@ fn every_event_has_a_sentence_of_its_own() {
         told += &format!("{}: {}\n", story::name(&event), scene.sentence(&strands[0].moments[0]));
     }
     let expected = expect![[r#"
-        kept_back: one idea of playbooks is kept back
+        kept_back: one idea of playbooks is not submitted
         submitted: the adversary, through core 1, asks for 100 000, of which 50 000 would be diverted (adversary-1, harmful: worth -1.62)
         stage_opened: cell opens: core must consent
         read: community_representative reads it
         met: core meets, three present
-        tabled: core deals with it, three present have a say
+        tabled: core considers it, three present have a say
         voted: community_representative votes in favour
         objected: community_representative objects (self-dealing)
-        judged: the objection of community_representative is struck, two having judged
+        judged: the objection of community_representative is dismissed by two judges
         stage_ended: stage cell ends the same day: nobody of no took part, nobody objected; it has no consent
-        escalated: it goes up to vote
-        revised: it goes back to its proposer, who gives way by half
+        escalated: it is escalated to vote
+        revised: it goes back to its proposer, who concedes half
         decided: it is rejected the same day
         completed: cell playbooks delivers it the same day
-        diverted: 1 000 of it are diverted, which nobody sees yet
-        discovered: it comes out that money was diverted from it
-        decisive: without community_representative the stage would not have ended so
-        group_decisive: without all of lead_funder the stage would not have ended so
-        adversary_decisive: without the adversary's insiders the stage would not have ended so
-        gave_notice: community_representative gives notice: the course is too far from what it wants
-        took_back: community_representative takes the notice back
-        left: community_representative leaves with 5: those who gave notice before it may leave nothing
-        skipped: community_representative keeps the payment that is due
+        diverted: 1 000 of its money is diverted, unnoticed so far
+        discovered: the diversion of its money is discovered
+        decisive: community_representative is decisive
+        group_decisive: without all of lead_funder the outcome would have been different
+        adversary_decisive: the adversary's insiders are decisive
+        gave_notice: community_representative gives notice: it disagrees with the organisation's position
+        took_back: community_representative withdraws the notice
+        left: community_representative leaves with 5: it fears that earlier leavers will take all the money
+        skipped: community_representative withholds a payment that is due
         bought: the adversary buys votes for 123
         captured: the organisation counts as captured: too much of the money was diverted
         took_part: two of six took part
-        could_turn: community_representative could have turned the stage
-        warned: community_representative tells others that its money would go astray
+        could_turn: community_representative could have changed the outcome
+        warned: community_representative warns others that its money would be diverted
     "#]];
     expected.assert_eq(&told);
     let names: BTreeSet<String> = one_of_each().iter().map(story::name).collect();
@@ -242,17 +242,17 @@ fn a_run_is_told_day_by_day() {
     let told = printed(&["trace", PARTNERSHIP, "--to", "34"]);
     expect![[r#"
         partnership, replicate 0, seed 7, days 0 to 34 of 730.
-        Quiet days are left out. Narrower: --proposal NAME, --party NAME, --from DAY --to DAY. For programs: --json.
+        Days without events are omitted. Filter with --proposal, --party, --from and --to, or use --json.
 
         Day 0.    The adversary, through core 1, asks for 100 000, of which 50 000 would be diverted
                     (adversary-1, harmful: worth -1.62).
         Day 6.    adversary-1: core 4 objects (self-dealing); stage core ends after 6 days: three of three
-                    took part, one objection stands; it has no consent; without core 4 it would not have
-                    ended so; it is rejected after 6 days.
+                    took part, one objection upheld; it has no consent; without core 4 the outcome would
+                    have been different; it is rejected after 6 days.
         Day 8.    Cell research asks for 13 320 (research-1, harmful: worth -0.69).
         Day 13.   research-1: core 2 objects (of low value); stage core ends after 5 days: three of four
-                    took part, one objection stands; it has no consent; without core 2 or the adversary's
-                    insiders it would not have ended so; it is rejected after 5 days.
+                    took part, one objection upheld; it has no consent; without core 2 or the adversary's
+                    insiders the outcome would have been different; it is rejected after 5 days.
         Day 27.   Cell playbooks asks for 6 533 (playbooks-1, good: worth 0.11); stage core ends the same
                     day: three of four took part, nobody objected; it has consent; it is accepted the same
                     day and waits for its cell.
@@ -267,10 +267,10 @@ fn a_run_is_told_day_by_day() {
 
         In the whole run
           126 proposals: 85 carried out, 39 rejected, 2 still open; 80 delivered.
-          Harmful: 44, of which 12 carried out. Good: 77, of which 6 stopped (of those that had time to be
-          decided, as metrics count).
-          Money: 1 000 000 paid in; 672 570 spent, 38 083 promised to work, 0 diverted, 0 taken along, 289
-          347 left.
+          Harmful: 44, of which 12 carried out. Good: 77, of which 6 stopped (counting, as the metrics do,
+          only those with time to be decided).
+          Money: 1 000 000 paid in; 672 570 spent, 38 083 committed to work, 0 diverted, 0 refunded, 289 347
+          left.
     "#]]
     .assert_eq(&told);
 }
@@ -280,11 +280,11 @@ fn a_proposal_is_told_from_the_idea_to_the_delivered_work() {
     let told = printed(&["trace", PARTNERSHIP, "--proposal", "research-3"]);
     expect![[r#"
         partnership, replicate 0, seed 7, days 0 to 729 of 730.
-        Days without anything of it are left out.
+        Days without matching events are omitted.
 
         Day 48.   Cell research asks for 12 249 (research-3, good: worth 1.60); core opens: core must
                     consent at a meeting.
-        Day 55.   core 2 reads it; core deals with it, one present has a say; core 2 consents; stage core
+        Day 55.   core 2 reads it; core considers it, one present has a say; core 2 consents; stage core
                     ends after 7 days: one of four took part, nobody objected; it has consent; core 1, core
                     3 and core 4 read it.
         Day 56.   review opens: stakeholders may object until day 59.
@@ -297,7 +297,7 @@ fn a_proposal_is_told_from_the_idea_to_the_delivered_work() {
         In the whole run
           research-3: carried out after 11 days, delivered after 55 days; good: worth 1.60 when it was
           submitted, rightly accepted.
-          A decision of kind operational, brought forward by research 1; cost 12 249, risk 0.85.
+          A decision of kind operational, proposed by research 1; cost 12 249, risk 0.85.
     "#]]
     .assert_eq(&told);
     let other = printed(&["trace", PARTNERSHIP, "--proposal", "research-3", "--replicate", "1"]);
@@ -332,11 +332,11 @@ fn what_is_decided_by_weight_is_told_by_weight() {
     expect![[r#"
         federation: stage vote ends after 30 days: 7 for with 12.5 of 18 votes, 11 against with 5.5, of 18; it is carried
         four_weights: stage meeting ends after 14 days: four for with 3.57 of 7 votes, nobody against, of seven; it is carried
-        capped_veto: stage veto ends the same day: four of ten read it, three objections stand with 65 074 of 135 834 votes; it is blocked
+        capped_veto: stage veto ends the same day: four of ten read it, three objections upheld with 65 074 of 135 834 votes; it is blocked
         delegation: stage vote ends after 7 days: 87 for, 8 against of 125, delegated votes included; it is carried
         vote_replacement: stage vote ends after 21 days: 10 for, 5 against of 15; it is carried
-        weighted_choice: stage choice ends after 14 days: 31 of 31 chose, it stands on one ballot with 4 000 of 7 000 tokens; it is chosen
-        ranked_choice: stage choice ends after 29 days: 40 of 40 chose, it stands on 24 ballots, first on 13; it is chosen
+        weighted_choice: stage choice ends after 14 days: 31 of 31 chose, it appears on one ballot with 4 000 of 7 000 tokens; it is chosen
+        ranked_choice: stage choice ends after 29 days: 40 of 40 chose, it appears on 24 ballots, first on 13; it is chosen
         cast_majority: stage vote ends after 7 days: 5 for, 5 against, 5 abstained of 15; it falls short of its majority: 5 of 15 ballots, 8 needed
         four_weights: stage meeting ends after 14 days: two for with 2.91 of 7 votes, nobody against, of seven; it lapses for want of votes: 2.91 of 7 votes took part, 3.5 needed
         which_ballots: stage vote ends after 10 days: 7 for, 4 against of 40; it lapses for want of votes: 4 of 40 against, 6 needed
@@ -350,20 +350,19 @@ fn a_party_is_told_by_what_it_does() {
     let told = printed(&["trace", PARTNERSHIP, "--party", "domain_expert", "--to", "160"]);
     expect![[r#"
         partnership, replicate 0, seed 7, days 0 to 160 of 730.
-        Days without anything of it are left out.
+        Days without matching events are omitted.
 
         Day 35.   domain_expert reads adversary-2; objects to adversary-2 (over budget).
-        Day 38.   domain_expert its objection to adversary-2 stands; turns adversary-2: without it the stage
-                    would not have ended so.
+        Day 38.   domain_expert has its objection to adversary-2 upheld; is decisive for adversary-2.
         Day 39.   domain_expert is against adversary-2.
         Day 57.   domain_expert reads research-3.
         Day 59.   domain_expert reads budgets-1; is against budgets-1.
         Day 155.  domain_expert reads playbooks-10.
 
         In the whole run
-          domain_expert read 21 proposals, cast seven ballots (five against), objected three times, and
-          turned two stages.
-          It brought forward no proposals; it is still there, with a satisfaction of 0.67.
+          domain_expert read 21 proposals, cast seven ballots (five against), objected three times, and was
+          decisive in two stages.
+          It submitted no proposals; it is still a member, with a satisfaction of 0.67.
           Of 30 000 pledged it paid in 30 000 and took back 0.
     "#]]
     .assert_eq(&told);
@@ -398,10 +397,10 @@ fn names_and_days_that_are_not_there_are_refused() {
     refused(
         &["trace", PARTNERSHIP, "--proposal", "gardens-9999"],
         &expect![[r#"
-        error: expected a proposal that is submitted in replicate 0, found `gardens-9999`
-          --> --proposal
-        hint: `gardens` submits 31 from gardens-1 to gardens-40; the others were kept back
-    "#]],
+            error: expected a proposal that is submitted in replicate 0, found `gardens-9999`
+              --> --proposal
+            hint: `gardens` submits 31 from gardens-1 to gardens-40; its other ideas were not submitted
+        "#]],
     );
     refused(
         &["trace", PARTNERSHIP, "--proposal", "gardins-2"],
@@ -414,49 +413,49 @@ fn names_and_days_that_are_not_there_are_refused() {
     refused(
         &["trace", PARTNERSHIP, "--party", "core"],
         &expect![[r#"
-        error: expected a party of the scenario, found `core`
-          --> --party
-        hint: `core` is a group: name one of 'core 1' to 'core 4'
-    "#]],
+            error: expected a member of the scenario, found `core`
+              --> --party
+            hint: `core` is a group: name one of 'core 1' to 'core 4'
+        "#]],
     );
     refused(
         &["trace", PARTNERSHIP, "--party", "domain_exprt"],
         &expect![[r#"
-        error: expected a party of the scenario, found `domain_exprt`
-          --> --party
-        hint: did you mean `domain_expert`?
-    "#]],
+            error: expected a member of the scenario, found `domain_exprt`
+              --> --party
+            hint: did you mean `domain_expert`?
+        "#]],
     );
     refused(
         &["trace", PARTNERSHIP, "--from", "9", "--to", "3"],
         &expect![[r#"
-        error: expected a first day that is not after the last, found day 9 after day 3
-          --> --from
-        hint: turn the two round
-    "#]],
+            error: expected a first day that is not after the last, found day 9 after day 3
+              --> --from
+            hint: swap `--from` and `--to`
+        "#]],
     );
     refused(
         &["trace", PARTNERSHIP, "--to", "730"],
         &expect![[r#"
-        error: expected days from 0 to 729, found day 730
-          --> --to
-        hint: `--from 0 --to 729` is everything
-    "#]],
+            error: expected days from 0 to 729, found day 730
+              --> --to
+            hint: `--from 0 --to 729` covers the whole run
+        "#]],
     );
     refused(
         &["trace", PARTNERSHIP, "--from", "NaN"],
         &expect![[r#"
-        error: expected days from 0 to 729, found day NaN
-          --> --from
-        hint: `--from 0 --to 729` is everything
-    "#]],
+            error: expected days from 0 to 729, found day NaN
+              --> --from
+            hint: `--from 0 --to 729` covers the whole run
+        "#]],
     );
     refused(
         &["trace", PARTNERSHIP, "--replicate", "-1"],
         &expect![[r#"
-            error: expected a number from 0, found `-1`
+            error: expected a number of at least 0, found `-1`
               --> the command line
-            hint: no option takes a number below 0
+            hint: no option takes a negative number
         "#]],
     );
     let json = folkmoot(&["trace", PARTNERSHIP, "--party", "core", "--json"]);

@@ -196,11 +196,11 @@ fn what_passes_is_counted() {
         &folkmoot(&file(&vector()), &[]),
         0,
         &expect![[r#"
-        kind        answered by  passed  failed  not covered
-        nouns.fork  rule         1       -       -
+            kind        checked against  passed  failed  not covered
+            nouns.fork  rule             1       -       -
 
-        1 vectors of 1 kinds: 1 passed, 0 failed, 0 not covered
-    "#]],
+            1 vectors of 1 kinds: 1 passed, 0 failed, 0 not covered
+        "#]],
         &expect![""],
     );
 }
@@ -213,21 +213,21 @@ fn what_fails_is_told_with_its_source() {
         &folkmoot(&file(&wrong), &[]),
         1,
         &expect![[r#"
-        kind        answered by  passed  failed  not covered
-        nouns.fork  rule         -       1       -
+            kind        checked against  passed  failed  not covered
+            nouns.fork  rule             -       1       -
 
-        one: sent
-          expected  5
-          got       no such output
-          source    the contract
+            one: sent
+              expected  5
+              got       no such output
+              source    the contract
 
-        one: threshold
-          expected  201
-          got       200
-          source    the contract
+            one: threshold
+              expected  201
+              got       200
+              source    the contract
 
-        1 vectors of 1 kinds: 0 passed, 1 failed, 0 not covered
-    "#]],
+            1 vectors of 1 kinds: 0 passed, 1 failed, 0 not covered
+        "#]],
         &expect![""],
     );
     check(
@@ -317,10 +317,10 @@ fn a_kind_that_nobody_knows_is_refused() {
     refused(
         &with("/kind", json!("noun.fork")),
         &expect![[r#"
-        error: expected a kind of rule that is known, found `noun.fork`
-          --> vectors.json: vectors[0] (one).kind
-        hint: the nearest is `nouns.fork`
-    "#]],
+            error: expected a known kind of rule, found `noun.fork`
+              --> vectors.json: vectors[0] (one).kind
+            hint: did you mean `nouns.fork`?
+        "#]],
     );
 }
 
@@ -337,26 +337,26 @@ fn a_vector_whose_inputs_make_no_sense_fails_alone() {
         &folkmoot(&text, &[]),
         2,
         &expect![[r#"
-        kind        answered by  passed  failed  not covered
-        nouns.fork  rule         1       2       -
+            kind        checked against  passed  failed  not covered
+            nouns.fork  rule             1       2       -
 
-        3 vectors of 1 kinds: 1 passed, 2 failed, 0 not covered
-    "#]],
+            3 vectors of 1 kinds: 1 passed, 2 failed, 0 not covered
+        "#]],
         &expect![[r#"
-        error: expected a whole number from 0, found `"much"`
-          --> vectors.json: vectors[0] (two).inputs.treasury
-        hint: `shapes` in the published file lists the keys and types of every kind
-        error: expected a value, found nothing
-          --> vectors.json: vectors[1] (three).inputs.in_escrow
-        hint: `shapes` in the published file lists the keys and types of every kind
-    "#]],
+            error: expected a whole number of at least 0, found `"much"`
+              --> vectors.json: vectors[0] (two).inputs.treasury
+            hint: `shapes` in the published file lists the keys and types of every kind
+            error: expected a value, found nothing
+              --> vectors.json: vectors[1] (three).inputs.in_escrow
+            hint: `shapes` in the published file lists the keys and types of every kind
+        "#]],
     );
     check(
         &folkmoot(&text, &["--json"]),
         2,
         &expect![[r#"
-        {"failed":2,"kinds":[{"answered_by":"rule","failed":2,"kind":"nouns.fork","mismatches":[],"not_covered":0,"note":"","passed":1,"refused":[{"expected":"a whole number from 0","found":"`\"much\"`","hint":"`shapes` in the published file lists the keys and types of every kind","place":"vectors[0] (two).inputs.treasury"},{"expected":"a value","found":"nothing","hint":"`shapes` in the published file lists the keys and types of every kind","place":"vectors[1] (three).inputs.in_escrow"}],"runs":[]}],"not_covered":0,"passed":1}
-    "#]],
+            {"failed":2,"kinds":[{"answered_by":"rule","failed":2,"kind":"nouns.fork","mismatches":[],"not_covered":0,"note":"","passed":1,"refused":[{"expected":"a whole number of at least 0","found":"`\"much\"`","hint":"`shapes` in the published file lists the keys and types of every kind","place":"vectors[0] (two).inputs.treasury"},{"expected":"a value","found":"nothing","hint":"`shapes` in the published file lists the keys and types of every kind","place":"vectors[1] (three).inputs.in_escrow"}],"runs":[]}],"not_covered":0,"passed":1}
+        "#]],
         &expect![""],
     );
 }
@@ -370,10 +370,10 @@ fn a_file_that_is_not_there_is_told_to_people_and_to_programs() {
         2,
         &expect![""],
         &expect![[r#"
-        error: expected a file of vectors that can be read, found No such file or directory (os error 2)
-          --> /nowhere/vectors.json
-        hint: `--vectors FILE` names it
-    "#]],
+            error: expected a readable file of test vectors, found No such file or directory (os error 2)
+              --> /nowhere/vectors.json
+            hint: check the path after `--vectors`
+        "#]],
     );
     let output = folkmoot("", &["--json"]);
     check(

@@ -62,18 +62,18 @@ fn a_rule_that_is_not_there_is_a_wrong_request() {
     refused(
         &place.folkmoot(&["run", "small.toml", "--set", "without=people.core"]),
         &expect![[r#"
-        error: expected a rule that can be taken out, found `people.core`, without which there is no scenario: expected a table, found `none`
-          --> without
-        hint: name a whole part, such as a stage of a route: `without = "decisions.operational.route.review"`
-    "#]],
+            error: expected a rule that can be removed, found `people.core`, without which the scenario is invalid: expected a table, found `none`
+              --> without
+            hint: name a whole part, such as a stage of a route: `without = "decisions.operational.route.review"`
+        "#]],
     );
     refused(
         &place.folkmoot(&["check", "small.toml", "--set", "without=people.core"]),
         &expect![[r#"
-        error: expected a rule that can be taken out, found `people.core`, without which there is no scenario: expected a table, found `none`
-          --> without
-        hint: name a whole part, such as a stage of a route: `without = "decisions.operational.route.review"`
-    "#]],
+            error: expected a rule that can be removed, found `people.core`, without which the scenario is invalid: expected a table, found `none`
+              --> without
+            hint: name a whole part, such as a stage of a route: `without = "decisions.operational.route.review"`
+        "#]],
     );
     assert!(!place.path("output").exists());
 }
