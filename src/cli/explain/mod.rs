@@ -20,7 +20,7 @@ Examples:
   folkmoot new partnership
   folkmoot new board_approval
   folkmoot explain partnership.toml                         the rules, their timing, who decides
-  folkmoot explain partnership.toml board_approval.toml     what changes, and who gains or loses power
+  folkmoot explain partnership.toml board_approval.toml     what changes, and who gains power
   folkmoot explain partnership.toml --markdown > rules.md   numbered articles to adopt
   folkmoot explain partnership.toml --odd > model.md        a model description (ODD protocol)
   folkmoot explain partnership.toml --out rules             write all of these to a folder";
