@@ -55,7 +55,7 @@ fn money_and_votes_are_counted_in_integers() {
     for place in ["src/base/rules", "src/model/attack"] {
         forbid(place, &["f64", "f32"]);
     }
-    let treasury = code(Path::new("src/model/world/treasury.rs"));
+    let treasury = code(Path::new("src/model/world/money/treasury.rs"));
     assert!(treasury.len() > 100 && !treasury.iter().any(|line| line.contains("f64")));
     let units = code(Path::new("src/base/units.rs")).join(" ");
     assert!(units.contains("pub struct Money(pub u64)") && units.contains("pub struct Weight(pub u64)"));

@@ -2,15 +2,15 @@
 //!
 #![doc = include_str!("../odd/initialisation.md")]
 
-use super::compass::Compass;
-use super::desk::Desk;
-use super::protest::Unrest;
-use super::rounds::Rounds;
-use super::teams::Team;
 use super::{Ideals, Judging, Parties, World};
 use crate::reuse::{emptied, with_defaults};
 use crate::scenario::expectation::{evidence_weights, mean_of_submitted};
 use crate::scenario::{BodyKind, Distribution, Group, Scenario};
+use crate::world::attention::reading_queue::Desk;
+use crate::world::decisions::funding_rounds::Rounds;
+use crate::world::members::protest::Unrest;
+use crate::world::work::cells::Team;
+use crate::world::work::position::Compass;
 use folkmoot_base::dice::{Dice, Key, Purpose, Stream, axes};
 use folkmoot_base::math;
 use folkmoot_base::units::{GroupId, Money, PartyId, Point, Weight, distance_squared};

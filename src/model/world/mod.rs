@@ -17,74 +17,33 @@
 //!
 #![doc = include_str!("../odd/entities.md")]
 
+mod actions;
 mod adversary;
-mod apply;
+mod attention;
 mod build;
-mod calendar;
 mod capture;
-mod check;
-mod choices;
 mod columns;
-mod compass;
-mod desk;
-mod docket;
-mod fate;
-mod hats;
-mod ideals;
-mod juries;
-mod leaving;
-mod leverage;
-mod lobby;
-mod locks;
-mod loners;
-mod meet;
-mod mood;
-mod offices;
-mod opening;
-mod panel;
-mod participation;
-mod parties;
-mod pivotal;
-mod proposals;
-mod protest;
-mod queues;
-mod readers;
-mod reading;
-#[cfg(test)]
-mod reference;
-mod representation;
-mod reputation;
-mod rounds;
-mod rulings;
-mod scales;
-mod seats;
-mod second_look;
-mod sitting;
-mod stages;
-mod stakes;
-mod standing;
-mod submit;
-mod teams;
-mod treasury;
-mod turnout;
+mod decisions;
+mod invariants;
+mod members;
+mod money;
 mod view;
-mod vigilance;
-mod walks;
+mod work;
 
+pub use actions::Intent;
 pub use adversary::Ledger;
-pub use apply::Intent;
-pub use check::Breach;
-pub use ideals::Ideals;
-pub use participation::Closing;
-pub use parties::{Judging, Parties};
-pub use proposals::Proposals;
-pub use rulings::Hearing;
-pub use seats::{Seats, StageRow};
-pub use standing::Slot;
-pub use submit::Idea;
-pub use teams::Team;
-pub use treasury::{Funder, Treasury};
+pub use decisions::objection_rulings::Hearing;
+pub use decisions::participation::Closing;
+pub use decisions::proposal_state::Slot;
+pub use decisions::proposals::Proposals;
+pub use decisions::submission::Idea;
+pub use invariants::Breach;
+pub use members::ideal_points::Ideals;
+pub use members::parties::{Judging, Parties};
+pub use members::seats::{Seats, StageRow};
+pub use money::treasury::{Funder, Treasury};
 pub use view::{Crowd, Evidence, Matter, Sight, View};
+pub use work::cells::Team;
 
 use crate::event::Event;
 use crate::scenario::Scenario;
@@ -103,45 +62,45 @@ pub struct World<'s> {
     // The common books.
     parties: Parties,
     proposals: Proposals,
-    standings: Vec<standing::Standing>,
+    standings: Vec<decisions::proposal_state::Standing>,
     fresh: Vec<(PartyId, Slot)>,
     events: Vec<Event>,
 
     // Who decides, and with what attention.
-    ideals: ideals::Ideals,
-    seats: seats::Seats,
-    locks: locks::Locks,
-    offices: offices::Offices,
-    delegates: representation::Delegates,
-    panel: panel::Panel,
-    desk: desk::Desk,
-    hall: meet::Hall,
+    ideals: members::ideal_points::Ideals,
+    seats: members::seats::Seats,
+    locks: decisions::locks::Locks,
+    offices: members::elections::Offices,
+    delegates: members::delegated_votes::Delegates,
+    panel: members::drawn_panels::Panel,
+    desk: attention::reading_queue::Desk,
+    hall: attention::meetings::Hall,
 
     // The way of a proposal.
-    arrivals: Vec<submit::Arrivals>,
-    lobby: lobby::Lobby,
-    docket: docket::Docket,
-    queues: queues::Queues,
-    court: rulings::Court,
-    shortlist: second_look::Shortlist,
-    rounds: Option<Box<rounds::Rounds>>,
-    hats: hats::Hats,
-    participation: participation::Participation,
-    pivotal: pivotal::Scratch,
+    arrivals: Vec<decisions::submission::Arrivals>,
+    lobby: decisions::admission_queue::Lobby,
+    docket: decisions::open_proposals::Docket,
+    queues: decisions::stage_queues::Queues,
+    court: decisions::objection_rulings::Court,
+    shortlist: attention::ballot_review::Shortlist,
+    rounds: Option<Box<decisions::funding_rounds::Rounds>>,
+    hats: decisions::continuous_approval::Hats,
+    participation: decisions::participation::Participation,
+    pivotal: decisions::pivotal::Scratch,
 
     // Money, work, and where they lead.
-    treasury: treasury::Treasury,
-    stakes: stakes::Stakes,
-    teams: Vec<teams::Team>,
-    compass: compass::Compass,
-    walks: walks::Walks,
-    sway: leverage::Sway,
+    treasury: money::treasury::Treasury,
+    stakes: money::stakes::Stakes,
+    teams: Vec<work::cells::Team>,
+    compass: work::position::Compass,
+    walks: work::drift::Walks,
+    sway: members::funder_influence::Sway,
 
     // What people make of it.
-    climate: mood::Climate,
-    concerns: vigilance::Concerns,
-    unrest: protest::Unrest,
-    exits: leaving::Exits,
+    climate: members::satisfaction::Climate,
+    concerns: attention::vigilance::Concerns,
+    unrest: members::protest::Unrest,
+    exits: members::exits::Exits,
 
     // The adversary.
     watch: capture::Watch,

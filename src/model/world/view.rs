@@ -1,12 +1,12 @@
 //! What an actor may know. Agents get a [`View`] and nothing else: no truth, no rule's name, nobody's plan.
 
-use super::mood::own_benefit;
-use super::readers::Marks;
-use super::standing::{Slot, Standing};
-use super::submit::Idea;
-use super::vigilance::typical_loss;
 use super::{Hearing, Judging, Parties, World};
 use crate::scenario::Group;
+use crate::world::attention::readers::Marks;
+use crate::world::attention::vigilance::typical_loss;
+use crate::world::decisions::proposal_state::{Slot, Standing};
+use crate::world::decisions::submission::Idea;
+use crate::world::members::satisfaction::own_benefit;
 use folkmoot_base::dice::Purpose;
 use folkmoot_base::math;
 use folkmoot_base::rules::optimistic::Ground;

@@ -1,0 +1,141 @@
+//! The one place where what agents want becomes what has happened.
+
+use super::World;
+use crate::event::{Ballot, Event};
+use crate::world::attention::readers::{Act, Marks};
+use crate::world::decisions::proposal_state::{Slot, Standing};
+use crate::world::money::stakes::On;
+use folkmoot_base::rules::Asks;
+use folkmoot_base::rules::choice::Mark;
+use folkmoot_base::rules::optimistic::Ground;
+use folkmoot_base::units::PartyId;
+
+/// What a party wants to do.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Intent {
+    /// Cast a ballot; in a consent round, `Yes` says that nothing stands in the way. A ballot against has a ground too.
+    Vote(PartyId, Slot, Ballot, Option<Ground>),
+    /// What one's ballot says of a proposal that is compared with others.
+    Mark(PartyId, Slot, Mark),
+    /// Object.
+    Object(PartyId, Slot, Ground),
+    /// Fear what is pending: how bad it looks, units of merit.
+    Dread(PartyId, Slot, f64),
+    /// Tell others that its money would go astray.
+    Tell(PartyId, Slot),
+    /// Judges' votes on the n-th hearing of the day: uphold, strike.
+    Rule(u32, u32, u32),
+    /// Give notice, or take it back.
+    Notice(PartyId),
+    /// Join a protest, or leave it.
+    Protest(PartyId),
+}
+
+impl World<'_> {
+    /// Carries out what agents want, in the order given. No tally depends on that order.
+    pub(crate) fn apply(&mut self, intents: &[Intent]) {
+        let n_before = self.court.n_objections();
+        for intent in intents {
+            match *intent {
+                Intent::Vote(party, slot, choice, ground) if self.may_act(party, slot) => {
+                    let is_first = self.standings[slot.idx()].readers.act[party.idx()] == Act::None;
+                    let accuses = is_first && ground == Some(Ground::SelfDealing);
+                    self.standings[slot.idx()].sitting.accusers += u32::from(accuses);
+                    self.vote(party, slot, choice);
+                }
+                Intent::Mark(party, slot, mark) => self.mark(party, slot, mark),
+                Intent::Object(party, slot, ground) if self.may_act(party, slot) => self.object(party, slot, ground),
+                Intent::Dread(party, slot, bad) => self.dread(party, slot, bad),
+                Intent::Tell(party, slot) => self.spread(party, slot),
+                Intent::Rule(hearing, upheld, struck) => self.rule(hearing, upheld, struck),
+                Intent::Notice(party) => self.change_notice(party),
+                Intent::Protest(party) => self.parties.protests[party.idx()] ^= true,
+                Intent::Vote(..) | Intent::Object(..) => {}
+            }
+        }
+        self.court.sort_from(n_before, &self.standings);
+    }
+
+    /// Whoever has read a proposal and done nothing lets it pass in silence.
+    pub(in crate::world) fn let_pass(&mut self) {
+        let World { fresh, standings, .. } = self;
+        fresh.iter().for_each(|(party, slot)| standings[slot.idx()].readers.marks[party.idx()].clear(Marks::MAY_ACT));
+    }
+
+    /// A party acts once in a stage, even if it is asked twice in a day: as a judge of another's objection and at the table.
+    fn may_act(&self, party: PartyId, slot: Slot) -> bool {
+        self.standings[slot.idx()].readers.has(party, Marks::MAY_ACT)
+    }
+
+    fn has_acted(&mut self, party: PartyId, slot: Slot) {
+        let standing = &mut self.standings[slot.idx()];
+        let may = standing.readers.marks[party.idx()].take(Marks::MAY_ACT);
+        debug_assert!(may, "a party acts once in a stage");
+    }
+
+    fn vote(&mut self, party: PartyId, slot: Slot, choice: Ballot) {
+        self.has_acted(party, slot);
+        let standing = &mut self.standings[slot.idx()];
+        if self.now >= standing.sitting.only_no_from && !matches!(choice, Ballot::No | Ballot::Veto) {
+            return;
+        }
+        standing.sitting.touched = true;
+        let Standing { readers, sitting, .. } = standing;
+        let (p, weight, count) = (party.idx(), sitting.weight[party.idx()], &mut sitting.count);
+        match readers.act[p] {
+            Act::Yes => count.yes.take(weight),
+            Act::No => count.no.take(weight),
+            Act::Abstain => count.abstain.take(weight),
+            Act::Veto => [&mut count.no, &mut sitting.objections].into_iter().for_each(|side| side.take(weight)),
+            Act::None | Act::Judged | Act::Stands => {}
+        }
+        let (side, act) = match choice {
+            Ballot::Yes => (&mut count.yes, Act::Yes),
+            Ballot::No => (&mut count.no, Act::No),
+            Ballot::Abstain => (&mut count.abstain, Act::Abstain),
+            Ballot::Veto => {
+                sitting.objections.add(weight);
+                (&mut count.no, Act::Veto)
+            }
+        };
+        side.add(weight);
+        if std::mem::replace(&mut readers.act[p], act) != act {
+            self.events.push(Event::Voted(party, standing.proposal, choice));
+        }
+        if choice == Ballot::Yes {
+            readers.marks[p].set(Marks::APPROVED);
+            if sitting.for_hat {
+                // No longer of what is in force.
+                let (proposal, stage) = (standing.proposal, sitting.stage);
+                let row = self.row_of_kind(proposal, stage);
+                self.hats.withdraw(party, row);
+            }
+        }
+    }
+
+    fn object(&mut self, party: PartyId, slot: Slot, ground: Ground) {
+        let stage = self.stage(slot);
+        let bond = stage.mechanism.bond();
+        if bond.0 > 0 && !self.stake(slot, party, bond, On::Objection) {
+            self.has_acted(party, slot);
+            return;
+        }
+        let standing = &mut self.standings[slot.idx()];
+        standing.readers.marks[party.idx()].set(Marks::OBJECTED);
+        standing.sitting.accusers += u32::from(ground == Ground::SelfDealing);
+        standing.sitting.touched = true;
+        let proposal = standing.proposal;
+        self.climate.note_objection(party, proposal);
+        self.events.push(Event::Objected(party, proposal, ground));
+        let verdict = self.file_objection(stage, (party, slot), ground);
+        if let Some(stands) = verdict {
+            self.events.push(Event::Judged(party, proposal, stands, 0));
+        }
+        if verdict == Some(false) && stage.mechanism.asks() == Asks::Consent {
+            self.vote(party, slot, Ballot::Yes);
+        } else {
+            self.has_acted(party, slot);
+        }
+        self.raise_alarm(slot);
+    }
+}

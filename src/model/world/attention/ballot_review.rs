@@ -1,0 +1,70 @@
+//! Who looks again at what it has read: everybody who voted, on the last day of a stage where ballots may be replaced, and everybody who
+//! let something pass in silence whose proposer has been caught since. What is compared with others is laid out on its last day.
+
+use crate::reuse::Reuse;
+use crate::world::World;
+use crate::world::attention::readers::{Act, Marks, Readers};
+use crate::world::decisions::proposal_state::{Slot, Standing};
+use crate::world::decisions::stage_state::Sitting;
+use folkmoot_base::rules::Asks;
+use folkmoot_base::units::{BodyId, PartyId, Ticks};
+
+/// What is chosen from tonight, laid out anew every day before anybody is asked.
+#[derive(Default)]
+pub(in crate::world) struct Shortlist(Vec<Slot>);
+
+impl Shortlist {
+    /// Proposals that are compared with each other lie side by side.
+    pub fn slots(&self) -> &[Slot] {
+        &self.0
+    }
+}
+
+impl World<'_> {
+    /// Where a stage ends tomorrow: asks those who have voted once more if ballots may be replaced, and lays out what is chosen from.
+    pub(crate) fn ask_again(&mut self) {
+        let mut slate = self.shortlist.0.emptied();
+        let tomorrow = self.now + Ticks(1);
+        for at in 0..self.docket.open().len() {
+            let slot = self.docket.open()[at];
+            let standing = &mut self.standings[slot.idx()];
+            let is_doubted = std::mem::take(&mut standing.doubted);
+            if !standing.sitting.live {
+                continue;
+            }
+            let Standing { audience, sitting: Sitting { opened, closes, row, .. }, .. } = *standing;
+            let mechanism = &self.stage(slot).mechanism;
+            if is_doubted && matches!(mechanism.asks(), Asks::Objection | Asks::Nothing) {
+                // Whoever let a proposal pass in silence may still object, and fears what is pending the more.
+                let let_pass = |marks: Marks, _| marks.only(Marks::READ | Marks::SEATED, Marks::MAY_ACT | Marks::OBJECTED);
+                self.ask_those(slot, audience, let_pass);
+            }
+            if closes != tomorrow {
+                continue;
+            }
+            if matches!(mechanism.asks(), Asks::Choice(_)) && mechanism.ends(opened) == tomorrow {
+                slate.push(slot);
+            }
+            if mechanism.asks_again() {
+                let voted = |marks: Marks, act: Act| marks.any(Marks::SEATED) && act.is_ballot();
+                self.ask_those(slot, self.seats.row(row).body, voted);
+            }
+        }
+        self.line_up(&mut slate);
+        self.shortlist = Shortlist(slate);
+    }
+
+    /// Members of a body may act again if this is so of them.
+    fn ask_those(&mut self, slot: Slot, body: Option<BodyId>, is_so: impl Fn(Marks, Act) -> bool) {
+        let World { standings, seats, parties, fresh, .. } = self;
+        let Readers { marks, act, .. } = &mut standings[slot.idx()].readers;
+        for run in body.into_iter().flat_map(|body| seats.runs(body)) {
+            for p in run.parties().filter(|p| parties.active[*p]) {
+                if is_so(marks[p], act[p]) {
+                    marks[p].set(Marks::MAY_ACT);
+                    fresh.push((PartyId::at(p), slot));
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,195 @@
+//! Readers who read each item alone, at their full rate, whatever else lies on their desk.
+//!
+//! Who will have read a proposal before its stage closes, and when, is known on the morning on which it comes; the calendar notes them.
+//! The others cost nothing until another stage asks.
+
+use crate::event::Event;
+use crate::world::World;
+use crate::world::attention::read_schedule::{Calendar, TOGETHER, some_at_a_time};
+use crate::world::attention::readers::{Marks, Readers};
+use crate::world::decisions::proposal_state::Slot;
+use folkmoot_base::dice::Purpose;
+use folkmoot_base::math;
+use folkmoot_base::units::{PartyId, Tick};
+use std::ops::Range;
+
+impl World<'_> {
+    /// Before another stage asks: what those who read alone still need of the proposal.
+    pub(in crate::world) fn settle_loners(&mut self, slot: Slot) {
+        let World { seats, standings, desk, proposals, .. } = self;
+        let standing = &mut standings[slot.idx()];
+        let Some(body) = standing.audience else { return };
+        let had = f64::from(standing.sitting.had(Tick::NEVER).0);
+        let stretch = proposals.need[standing.proposal.idx()] / standing.salience;
+        for run in seats.runs(body).iter().filter(|run| self.scenario.groups[run.group].alone) {
+            let Calendar { rates, bench, .. } = &mut desk.calendar;
+            for some in some_at_a_time(run.parties()) {
+                standing.readers.work_out_all(some.clone(), stretch, &mut bench.numbers);
+                let Readers { marks, number, .. } = &mut standing.readers;
+                let readers = marks[some.clone()].iter_mut().zip(&mut number[some.clone()]).zip(&rates[some]);
+                for ((marks, need), rate) in readers {
+                    if marks.take(Marks::QUEUED) {
+                        *need = (*need - rate * had) * standing.salience;
+                    }
+                }
+            }
+        }
+    }
+
+    /// Attention that is owed is missing on everything that lies on the desk of a reader who reads each item alone.
+    pub(in crate::world) fn pay_debts_of_loners(&mut self) {
+        let World { desk, standings, proposals, docket, now, .. } = self;
+        desk.calendar.pay_debts(|party, lost| {
+            for slot in docket.open() {
+                let standing = &mut standings[slot.idx()];
+                if standing.sitting.stopped > *now && standing.readers.has(party, Marks::QUEUED) {
+                    standing.readers.work_out(party.idx(), proposals.need[standing.proposal.idx()] / standing.salience);
+                    standing.readers.number[party.idx()] += lost;
+                }
+            }
+        });
+    }
+
+    /// Reading of the day by those who read each item alone.
+    pub(in crate::world) fn read_alone(&mut self) {
+        let World { desk, standings, fresh, events, now, .. } = self;
+        let calendar = &mut desk.calendar;
+        let (entries, mut bench) = (calendar.open(*now), std::mem::take(&mut calendar.bench));
+        let tomorrow = Tick(now.0 + 1);
+        for (subject, readers) in entries.by_subject() {
+            let (slot, proposal) = subject;
+            let standing = &mut standings[slot.idx()];
+            if standing.sitting.stopped < tomorrow || standing.proposal != proposal {
+                continue;
+            }
+            let had = f64::from(standing.sitting.had(tomorrow).0);
+            let mut notes = calendar.notes(subject);
+            for some in readers.chunks(TOGETHER) {
+                let mut n_done = 0;
+                for (party, luck) in some {
+                    let p = party.idx();
+                    if !standing.readers.marks[p].only(Marks::QUEUED, Marks::LATENT) {
+                        continue;
+                    }
+                    let left = standing.readers.number[p] - notes.rate(*party) * had;
+                    if left <= 0.0 {
+                        // At once: a reader may have been noted twice for a day.
+                        standing.readers.marks[p].clear(Marks::QUEUED);
+                        (bench.parties[n_done], bench.numbers[n_done]) = (*party, *luck);
+                        n_done += 1;
+                    } else {
+                        notes.add((*party, *luck), left, tomorrow);
+                    }
+                }
+                let errors = &mut bench.numbers[..n_done];
+                math::wide::normal_quantile(errors);
+                for (party, error) in bench.parties.iter().zip(errors) {
+                    standing.readers.note_read(*party, *error);
+                    events.push(Event::Read(*party, proposal));
+                    if standing.readers.has(*party, Marks::MAY_ACT) {
+                        fresh.push((*party, slot));
+                    }
+                }
+            }
+        }
+        calendar.bench = bench;
+        calendar.close(entries);
+    }
+
+    /// Lays a proposal before members who read each item alone: notes who will have read it before the stage closes. The others are found
+    /// unread then, at no cost until then.
+    pub(in crate::world) fn lay_before_loners(&mut self, slot: Slot, group: usize, range: Range<usize>) {
+        let World { standings, desk, proposals, dice, now, .. } = self;
+        let (standing, calendar) = (&mut standings[slot.idx()], &mut desk.calendar);
+        let at = standing.proposal.idx();
+        let mut luck = dice.stream(Purpose::Judgement, proposals.lineage[at].0, self.scenario.groups[group].key, 0);
+        // A day more than there is, for rounding.
+        let days = f64::from(standing.sitting.latest.since(*now).0) + 1.0;
+        let (stretch, salience) = (proposals.need[at] / standing.salience, standing.salience);
+        let subject = (slot, standing.proposal);
+        let Readers { marks, number, .. } = &mut standing.readers;
+        let mut bench = std::mem::take(&mut calendar.bench);
+        for some in some_at_a_time(range) {
+            let first = some.start;
+            let mut n_likely = 0;
+            let rates = calendar.rates[some.clone()].iter();
+            for ((p, (marks, need)), rate) in
+                some.clone().zip(marks[some.clone()].iter_mut().zip(&mut number[some.clone()])).zip(rates)
+            {
+                if marks.only(Marks::MAY_ACT | Marks::LATENT, Marks::READ) {
+                    marks.set(Marks::QUEUED);
+                    // Written in any case and kept if it counts: who is passed over cannot be foreseen, and a wrong guess costs more.
+                    (bench.parties[n_likely], bench.numbers[n_likely]) = (PartyId::at(p), *need);
+                    n_likely += usize::from(needs_less(*need, stretch, rate * days));
+                } else if marks.only(Marks::MAY_ACT, Marks::READ) {
+                    marks.set(Marks::QUEUED);
+                    *need /= salience;
+                    (bench.parties[n_likely], bench.numbers[n_likely]) = (PartyId::at(p), 1.0);
+                    n_likely += usize::from(*need < rate * days);
+                }
+            }
+            luck.fill(&mut bench.luck[..some.len()]);
+            let logarithms = &mut bench.numbers[..n_likely];
+            math::wide::ln(logarithms);
+            let mut notes = calendar.notes(subject);
+            for (party, logarithm) in bench.parties.iter().zip(logarithms) {
+                let p = party.idx();
+                if marks[p].take(Marks::LATENT) {
+                    number[p] = -stretch * *logarithm;
+                }
+                if number[p] < notes.rate(*party) * days {
+                    notes.add((*party, bench.luck[p - first]), number[p], *now);
+                }
+            }
+        }
+        calendar.bench = bench;
+    }
+
+    /// A proposal becomes conspicuous to readers who read each item alone: what they still need of it takes them less time from tomorrow on.
+    pub(in crate::world) fn rouse_loners(&mut self, slot: Slot, group: usize, range: Range<usize>) {
+        let World { standings, desk, proposals, dice, now, .. } = self;
+        let (standing, calendar) = (&mut standings[slot.idx()], &mut desk.calendar);
+        let at = standing.proposal.idx();
+        let mut luck = dice.stream(Purpose::Judgement, proposals.lineage[at].0, self.scenario.groups[group].key, 0);
+        let stretch = proposals.need[at] / standing.salience;
+        // Objections are made in the evening, after the day's reading.
+        let tomorrow = Tick(now.0 + 1);
+        let had = f64::from(standing.sitting.had(tomorrow).0);
+        let mut bench = std::mem::take(&mut calendar.bench);
+        let mut notes = calendar.notes((slot, standing.proposal));
+        for some in some_at_a_time(range) {
+            luck.fill(&mut bench.luck[..some.len()]);
+            standing.readers.work_out_all(some.clone(), stretch, &mut bench.numbers);
+            let Readers { marks, number, .. } = &mut standing.readers;
+            for (p, luck) in some.zip(&bench.luck) {
+                if marks[p].any(Marks::QUEUED) {
+                    let so_far = notes.rate(PartyId::at(p)) * had;
+                    let left = (number[p] - so_far) * standing.salience / self.scenario.value.alarm.0;
+                    number[p] = so_far + left;
+                    notes.add((PartyId::at(p), *luck), left, tomorrow);
+                }
+            }
+        }
+        calendar.bench = bench;
+    }
+}
+
+/// Whether `-stretch * ln(u)` may be below `reach`, without a logarithm: `-ln u >= 2 (1 - u) / (1 + u)` for u in (0, 1].
+fn needs_less(u: f64, stretch: f64, reach: f64) -> bool {
+    2.0 * (1.0 - u) * stretch < (1.0 + u) * reach
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_short_cut_never_passes_over_a_reader_who_comes_in_time() {
+        for k in 1..10_000 {
+            let u = f64::from(k) / 10_000.0;
+            let need = -0.7 * math::ln(u);
+            assert!(needs_less(u, 0.7, need * (1.0 + 1e-12)), "{u}");
+        }
+        assert!(!needs_less(0.1, 1.0, 0.5), "and passes over those who do not");
+    }
+}

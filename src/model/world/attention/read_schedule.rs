@@ -1,0 +1,252 @@
+//! Readers who give every item on their desk the full rate: on which day each of them will have read what.
+//!
+//! Nothing that is put on such a desk slows down another item, so the day on which an item is finished is known when it is put
+//! there, and days on which nothing is finished cost nothing. What is noted is where to look, and the number that the reader's error
+//! of judgement will follow from: whoever holds the item says on that day whether it still waits and how much attention it has had,
+//! counted from the morning its stage opened.
+//!
+//! ```text
+//!   note --> days[tick mod 64] --its day comes--> finished? --yes--> read
+//!                  ^                                 | no: the reader owed attention, or the day is a turn later
+//!                  +---------------------------------+
+//! ```
+
+use crate::reuse::Reuse;
+use crate::world::decisions::proposal_state::Slot;
+use folkmoot_base::units::{PartyId, ProposalId, Tick};
+use std::ops::Range;
+
+/// Days that are kept apart; later ones share them.
+const DAYS: usize = 64;
+
+/// Readers that are worked on at a time.
+pub(in crate::world) const TOGETHER: usize = 1024;
+
+/// Consecutive parties, as many at a time as the buffers hold.
+pub(in crate::world) fn some_at_a_time(range: Range<usize>) -> impl Iterator<Item = Range<usize>> {
+    let end = range.end;
+    range.step_by(TOGETHER).map(move |first| first..end.min(first + TOGETHER))
+}
+
+/// A little less than one: a day that rounding puts after the right one is looked at a day early instead, never late.
+const BARELY: f64 = 1.0 - 1e-15;
+
+/// A proposal, and where it stands, or stood: another may be there by then.
+pub(in crate::world) type Subject = (Slot, ProposalId);
+
+/// A reader to look at, and the uniform number that its error of judgement follows from.
+pub(in crate::world) type Entry = (PartyId, f64);
+
+/// Where to look on a day: whose desks, proposal by proposal.
+#[derive(Clone, Debug, Default)]
+pub(in crate::world) struct Entries {
+    readers: Vec<Entry>,
+    /// What is read, and the first entry that is about it.
+    begins: Vec<(Subject, u32)>,
+}
+
+impl Entries {
+    /// In the order in which they were noted, those together that are about the same proposal.
+    pub fn by_subject(&self) -> impl Iterator<Item = (Subject, &[Entry])> {
+        let ends = self.begins.iter().skip(1).map(|(_, begin)| *begin as usize).chain([self.readers.len()]);
+        self.begins.iter().zip(ends).map(|((subject, begin), end)| (*subject, &self.readers[*begin as usize..end]))
+    }
+
+    /// Forgets them and keeps the buffers.
+    fn clear(&mut self) {
+        self.readers.clear();
+        self.begins.clear();
+    }
+}
+
+/// What readers will have finished, by day.
+#[derive(Clone, Debug, Default)]
+pub(in crate::world) struct Calendar {
+    /// Items that each party reads a tick.
+    pub rates: Vec<f64>,
+    /// Empty until somebody owes attention.
+    debt: Vec<f64>,
+    in_debt: Vec<PartyId>,
+    days: Vec<Entries>,
+    /// Buffers of days that have been worked off: only as many are kept as days are noted ahead.
+    spare: Vec<Entries>,
+    /// What is known of readers that are worked on together.
+    pub bench: Bench,
+}
+
+/// Buffers of [`TOGETHER`] readers.
+#[derive(Clone, Debug, Default)]
+pub(in crate::world) struct Bench {
+    /// Who it is.
+    pub parties: Vec<PartyId>,
+    /// What is worked out of each.
+    pub numbers: Vec<f64>,
+    /// The uniform numbers that errors of judgement follow from.
+    pub luck: Vec<f64>,
+}
+
+impl Calendar {
+    /// Forgets all readers and entries and keeps the buffers.
+    pub fn clear(&mut self) {
+        self.days.resize_with(DAYS, Entries::default);
+        for day in 0..DAYS {
+            let entries = std::mem::take(&mut self.days[day]);
+            self.close(entries);
+        }
+        self.bench.parties.resize(TOGETHER, PartyId(0));
+        self.bench.numbers.resize(TOGETHER, 0.0);
+        self.bench.luck.resize(TOGETHER, 0.0);
+        *self = Calendar {
+            rates: self.rates.emptied(),
+            debt: self.debt.emptied(),
+            in_debt: self.in_debt.emptied(),
+            days: std::mem::take(&mut self.days),
+            spare: std::mem::take(&mut self.spare),
+            bench: std::mem::take(&mut self.bench),
+        };
+    }
+
+    /// To note readers of one item, one after the other.
+    pub fn notes(&mut self, subject: Subject) -> Notes<'_> {
+        Notes { calendar: self, subject, begun: 0 }
+    }
+
+    /// The entries of a day, in the order in which they were noted. Give them back with [`Calendar::close`].
+    pub fn open(&mut self, day: Tick) -> Entries {
+        std::mem::take(&mut self.days[day.0 as usize % DAYS])
+    }
+
+    /// Takes a worked-off day back for its buffer.
+    pub fn close(&mut self, mut entries: Entries) {
+        if entries.readers.capacity() > 0 {
+            entries.clear();
+            self.spare.push(entries);
+        }
+    }
+
+    /// Attention spent elsewhere is taken from the ticks that follow.
+    pub fn charge(&mut self, party: PartyId, items: f64) {
+        self.debt.resize(self.rates.len(), 0.0);
+        if self.debt[party.idx()] <= 0.0 {
+            self.in_debt.push(party);
+        }
+        self.debt[party.idx()] += items;
+    }
+
+    /// Pays what is owed out of one tick. Calls `lost` for everybody who pays, with what is missing on each item.
+    pub fn pay_debts(&mut self, mut lost: impl FnMut(PartyId, f64)) {
+        let Calendar { rates, debt, in_debt, .. } = self;
+        in_debt.retain(|party| {
+            let p = party.idx();
+            let paid = debt[p].min(rates[p]);
+            debt[p] -= paid;
+            lost(*party, paid);
+            debt[p] > 0.0
+        });
+    }
+}
+
+/// Readers of one item are noted.
+pub(in crate::world) struct Notes<'c> {
+    calendar: &'c mut Calendar,
+    subject: Subject,
+    /// Days on which somebody has been noted: a bit for each.
+    begun: u64,
+}
+
+impl Notes<'_> {
+    /// Items that a party reads a tick.
+    #[inline(always)]
+    pub fn rate(&self, party: PartyId) -> f64 {
+        self.calendar.rates[party.idx()]
+    }
+
+    /// Notes when a reader will have finished what still needs `left` items' worth of attention on the morning of `from`.
+    #[inline(always)]
+    pub fn add(&mut self, reader: Entry, left: f64, from: Tick) {
+        // Whoever reads nothing has an infinite wait: the last day that can be told.
+        let wait = (left / self.rate(reader.0) * BARELY) as u32;
+        let at = (from.0 as usize + wait as usize) % DAYS;
+        if self.begun & (1 << at) == 0 {
+            self.begin(at);
+        }
+        self.calendar.days[at].readers.push(reader);
+    }
+
+    /// The first reader of a day.
+    fn begin(&mut self, at: usize) {
+        self.begun |= 1 << at;
+        let Calendar { days, spare, .. } = &mut *self.calendar;
+        let day = &mut days[at];
+        if day.readers.capacity() == 0 {
+            // Room for those of a small body.
+            let new = || Entries { readers: Vec::with_capacity(64), begins: Vec::with_capacity(8) };
+            *day = spare.pop().unwrap_or_else(new);
+        }
+        let begin = u32::try_from(day.readers.len()).expect("entries of a day are counted in u32");
+        day.begins.push((self.subject, begin));
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const ME: Entry = (PartyId(0), 0.5);
+
+    fn note(calendar: &mut Calendar, reader: Entry, left: f64) {
+        calendar.notes((Slot(0), ProposalId(reader.0.0))).add(reader, left, Tick(0));
+    }
+
+    fn calendar(rate: f64) -> Calendar {
+        let mut calendar = Calendar::default();
+        calendar.clear();
+        calendar.rates.push(rate);
+        calendar
+    }
+
+    fn days(calendar: &mut Calendar, n: u32) -> Vec<u32> {
+        (0..n).filter(|day| calendar.open(Tick(*day)).by_subject().next().is_some()).collect()
+    }
+
+    #[test]
+    fn an_item_is_looked_at_on_the_day_it_is_finished() {
+        for (left, day) in [(0.25, 0), (0.5, 0), (0.75, 1), (1.0, 1), (1.25, 2), (20.0, 39)] {
+            let mut calendar = calendar(0.5);
+            note(&mut calendar, ME, left);
+            assert_eq!(days(&mut calendar, 64), [day], "{left}");
+        }
+    }
+
+    #[test]
+    fn rounding_never_makes_a_day_late() {
+        for days_needed in 1..60 {
+            let rate = 1.0 / 3.0 + 0.01 * f64::from(days_needed);
+            let mut calendar = calendar(rate);
+            note(&mut calendar, ME, rate * f64::from(days_needed));
+            assert_eq!(days(&mut calendar, 64), [days_needed - 1]);
+        }
+    }
+
+    #[test]
+    fn what_is_farther_off_than_the_calendar_is_looked_at_in_its_turn() {
+        let mut calendar = calendar(0.01);
+        note(&mut calendar, ME, 2.0);
+        assert_eq!(days(&mut calendar, 64), [199 % 64]);
+        note(&mut calendar, ME, 2.0);
+        calendar.rates.push(0.0);
+        note(&mut calendar, (PartyId(1), 0.5), 1.0);
+        assert_eq!(days(&mut calendar, 64), [7, 63], "and whoever reads nothing is looked at once a turn");
+    }
+
+    #[test]
+    fn a_debt_is_paid_out_of_the_ticks_that_follow() {
+        let mut calendar = calendar(1.0);
+        calendar.charge(PartyId(0), 1.75);
+        let mut paid = Vec::new();
+        for _ in 0..3 {
+            calendar.pay_debts(|_, lost| paid.push(lost));
+        }
+        assert_eq!(paid, [1.0, 0.75]);
+    }
+}

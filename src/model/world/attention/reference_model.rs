@@ -1,0 +1,187 @@
+//! The attention engine as one would write it if time cost nothing: everybody reads everything on its desk, every day.
+//!
+//! No clocks, no calendar, nothing latent. Tests ask that the world finishes the same items on the same days.
+
+use crate::event::{Event, Outcome};
+use crate::scenario::Scenario;
+use crate::world::{Idea, World};
+use folkmoot_base::dice::{Dice, Key, Lineage, Purpose, Stream};
+use folkmoot_base::math;
+use folkmoot_base::units::{Money, PartyId, Point, ProposalId, SourceId, StageId};
+
+/// The stakeholders' vote on the plans of a partnership: a week, outside meetings.
+const VOTE: StageId = StageId(1);
+
+struct Reader {
+    party: PartyId,
+    rate: f64,
+    alone: bool,
+    debt: f64,
+    /// By proposal, the attention that it still needs, items; 0 once it is read.
+    needs: Vec<f64>,
+}
+
+/// A proposal, as it lies on every desk while it is open.
+struct Topic {
+    open: bool,
+    salience: f64,
+}
+
+impl Reader {
+    /// One day: debts first, then a little of everything until the next item is finished, and so on until evening.
+    fn read(&mut self, topics: &[Topic], finished: &mut Vec<(PartyId, ProposalId)>) {
+        let paid = self.debt.min(self.rate);
+        self.debt -= paid;
+        let mut attention = self.rate - paid;
+        while attention > 0.0 {
+            let unread: Vec<usize> = (0..topics.len()).filter(|at| topics[*at].open && self.needs[*at] > 0.0).collect();
+            let load: f64 = unread.iter().map(|at| topics[*at].salience).sum();
+            let share = |at: usize| topics[at].salience / if self.alone { 1.0 } else { load.max(1.0) };
+            let spent = unread.iter().map(|at| self.needs[*at] / share(*at)).fold(attention, f64::min);
+            attention -= spent;
+            for at in unread {
+                if self.needs[at] / share(at) <= spent {
+                    self.needs[at] = 0.0;
+                    finished.push((self.party, ProposalId::at(at)));
+                } else {
+                    self.needs[at] -= spent * share(at);
+                }
+            }
+        }
+    }
+}
+
+/// Both engines, to which the same things happen by chance.
+struct SideBySide<'s> {
+    world: World<'s>,
+    plans: SourceId,
+    readers: Vec<Reader>,
+    topics: Vec<Topic>,
+    chance: Stream,
+}
+
+impl<'s> SideBySide<'s> {
+    /// Desks of readers from those who read nothing to those who read two items a day.
+    fn new(scenario: &'s Scenario, seed: u64) -> SideBySide<'s> {
+        let mut chance = Dice::new(seed, 0).stream(Purpose::Attention, Key::NONE, Key::NONE, 0);
+        let mut world = World::empty(scenario, seed);
+        world.restart(seed);
+        world.desk.clear();
+        let mut readers = Vec::new();
+        for (p, group) in world.parties.group.iter().enumerate() {
+            let rate = (2.0 * chance.uniform() * chance.uniform() - 0.02).max(0.0);
+            let alone = scenario.groups[group.idx()].alone;
+            world.desk.add(rate, alone);
+            readers.push(Reader { party: PartyId::at(p), rate, alone, debt: 0.0, needs: Vec::new() });
+        }
+        let plans = scenario.sources.iter().position(|source| scenario.kinds[source.kind.idx()].name == "strategy");
+        let plans = SourceId::at(plans.expect("the core makes plans"));
+        let body = world.seats.row(world.seats.row_of(plans, VOTE)).body.expect("stakeholders vote");
+        readers.retain(|reader| world.seats.members(body).any(|member| member == reader.party));
+        SideBySide { world, plans, readers, topics: Vec::new(), chance }
+    }
+
+    /// Proposals come; stages open, end early or in time, and open again with what was half read.
+    fn morning(&mut self) {
+        self.world.begin_tick();
+        while self.chance.uniform() < 0.3 {
+            self.submit();
+        }
+        let SideBySide { world, topics, chance, .. } = self;
+        for slot in world.docket.open().to_vec() {
+            let proposal = world.standings[slot.idx()].proposal;
+            let topic = &mut topics[proposal.idx()];
+            if topic.open && (world.sitting(slot).closes <= world.now || chance.uniform() < 0.1) {
+                topic.open = false;
+                world.close_books(slot, world.now);
+                if chance.uniform() < 0.5 {
+                    world.decide(proposal, Outcome::Lapsed);
+                    continue;
+                }
+                world.settle_loners(slot);
+            }
+            if !topic.open && chance.uniform() < 0.5 {
+                topic.open = true;
+                world.open_stage(proposal, VOTE);
+            }
+        }
+    }
+
+    fn submit(&mut self) {
+        let SideBySide { world, plans, readers, topics, chance } = self;
+        let (source, arrival) = (&world.scenario.sources[plans.idx()], topics.len() as u32);
+        let lineage = Lineage::of(source.key, arrival);
+        let proposer = world.seats.members(source.body).next().expect("the core has members");
+        let idea = Idea {
+            source: *plans,
+            lineage,
+            arrival,
+            merit: 0.0,
+            proposer,
+            cost: Money(0),
+            size: 0.0,
+            risk: 0.0,
+            step: Point::default(),
+            pull: 0.0,
+            shared_error: 0.0,
+        };
+        world.submit(&idea, Money(0), false);
+        let mean_need = 0.1 + 2.0 * chance.uniform();
+        world.proposals.need[topics.len()] = mean_need;
+        topics.push(Topic { open: false, salience: 1.0 });
+        for reader in readers {
+            let group = &world.scenario.groups[world.parties.group[reader.party.idx()].idx()];
+            let luck = world.dice.uniform(Purpose::Reading, lineage.0, group.key, group.place_of(reader.party).into());
+            reader.needs.push(-mean_need * math::ln(luck));
+        }
+    }
+
+    /// Who finishes what today: in the world, and in the reference.
+    fn read(&mut self) -> [Vec<(PartyId, ProposalId)>; 2] {
+        self.world.read();
+        let read = |event: &Event| if let Event::Read(party, proposal) = *event { Some((party, proposal)) } else { None };
+        let (mut fast, mut slow): (Vec<_>, _) = (self.world.events.iter().filter_map(read).collect(), Vec::new());
+        self.readers.iter_mut().for_each(|reader| reader.read(&self.topics, &mut slow));
+        fast.sort_unstable();
+        slow.sort_unstable();
+        [fast, slow]
+    }
+
+    /// Some proposals become conspicuous, and some readers have spent attention elsewhere.
+    fn evening(&mut self) {
+        let SideBySide { world, readers, topics, chance, .. } = self;
+        for (at, topic) in topics.iter_mut().enumerate().filter(|(_, topic)| topic.open && chance.uniform() < 0.1) {
+            topic.salience = world.scenario.value.alarm.0;
+            world.raise_alarm(world.proposals.slot[at]);
+        }
+        for reader in readers {
+            if chance.uniform() < 0.1 {
+                let items = 3.0 * reader.rate * chance.uniform();
+                reader.debt += items;
+                world.desk.charge(reader.party, items);
+            }
+        }
+        world.clear_docket();
+        world.end_tick();
+    }
+}
+
+#[test]
+fn everybody_finishes_what_it_would_if_it_read_every_day() {
+    let sets = [("strategic_partners.count", "12"), ("domain_expert.count", "12"), ("domain_expert.alone", "true")];
+    let sets = sets.map(|(path, value)| (format!("people.{path}"), value.to_owned()));
+    let (scenario, _) = Scenario::load_with("../../scenarios/partnership.toml", &sets).expect("a shipped scenario");
+    let mut n_read = [0, 0];
+    for seed in 0..50 {
+        let mut both = SideBySide::new(&scenario, seed);
+        // More than two turns of the calendar.
+        for day in 0..150 {
+            both.morning();
+            let [fast, slow] = both.read();
+            assert_eq!(fast, slow, "seed {seed}, day {day}");
+            fast.iter().for_each(|(party, _)| n_read[usize::from(both.world.desk.is_alone(*party))] += 1);
+            both.evening();
+        }
+    }
+    assert!(n_read.iter().all(|n| *n > 10_000), "sharers and loners both read: {n_read:?}");
+}

@@ -1,0 +1,189 @@
+//! How people watch requests for money: much at stake draws attention and loosens tongues, whoever was caught is not trusted again, a
+//! theft that somebody saw comes out, and what is pending frightens those who have read it.
+//!
+//! Of the stakes the square root is taken: with attention in proportion to them, turnout in a token vote went from 5 to 28 %.
+//!
+#![doc = include_str!("../../odd/vigilance.md")]
+
+use crate::event::Event;
+use crate::reuse::reusable;
+use crate::scenario::{BodyKind, Pays, Scenario, Source};
+use crate::world::decisions::proposal_state::Slot;
+use crate::world::decisions::stage_state::Sitting;
+use crate::world::{Parties, World};
+use folkmoot_base::units::{BodyId, Money, PartyId, ProposalId, share_of};
+
+/// Share of its cost that a typical theft takes; assumed, as in a plan that does not say.
+const TYPICAL: f64 = 0.77;
+
+/// Share of the distrust of its proposer that a completed piece of work takes away; assumed.
+const FORGIVEN: f64 = 0.05;
+
+/// What somebody has lost of its satisfaction over something that is pending.
+#[derive(Clone, Copy, Debug)]
+struct Fear {
+    proposal: ProposalId,
+    party: PartyId,
+    felt: f64,
+}
+
+/// How a request is met on the day on which it comes.
+pub(in crate::world) struct Welcome {
+    /// Share of the money at hand that it asks for, 0 to 1.
+    pub stakes: f64,
+    /// Attention that reading it takes, items.
+    pub need: f64,
+    /// Probability that readers give to its being dishonest, before they have read it.
+    pub doubt: f64,
+}
+
+/// What readers expect a typical theft to lose, units of merit.
+pub(in crate::world) fn typical_loss(scenario: &Scenario) -> f64 {
+    TYPICAL * scenario.value.diversion_loss.0
+}
+
+/// What people fear, and what they may talk of tonight.
+#[derive(Default)]
+pub(in crate::world) struct Concerns {
+    /// In order of proposal and party.
+    fears: Vec<Fear>,
+    passed: Vec<(Slot, BodyId)>,
+}
+
+reusable!(Concerns: fears, passed);
+
+impl Concerns {
+    /// Forgets what passed yesterday.
+    pub fn begin_tick(&mut self) {
+        self.passed.clear();
+    }
+
+    /// What bodies have let pass today.
+    pub fn passed(&self) -> &[(Slot, BodyId)] {
+        &self.passed
+    }
+}
+
+impl World<'_> {
+    /// How people meet a request of this party.
+    pub(in crate::world) fn welcome(&self, source: &Source, cost: Money, proposer: PartyId) -> Welcome {
+        let law = &self.scenario.organisation.vigilance;
+        let asks = self.treasury.is_limited() && source.pays != Pays::Nothing;
+        let stakes =
+            if asks { share_of(cost.major(), self.treasury.at_hand().major()).map_or(1.0, |share| share.min(1.0)) } else { 0.0 };
+        let distrust = self.parties.distrust[proposer.idx()];
+        let alarm = self.scenario.value.alarm.0.max(1.0);
+        let draws = folkmoot_base::math::sqrt(stakes / law.materiality.value()).max(1.0) * (1.0 + (alarm - 1.0) * distrust);
+        Welcome { stakes, need: 1.0 / draws, doubt: 1.0 - (1.0 - law.suspicion.value()) * (1.0 - distrust) }
+    }
+
+    /// Diverted share of the money at hand on the day on which a proposal came.
+    fn taken(&self, proposal: usize) -> f64 {
+        let table = &self.proposals;
+        table.stakes[proposal] * share_of(table.diverted[proposal].major(), table.cost[proposal].major()).unwrap_or(0.0)
+    }
+
+    /// People trust a party less, and doubt whatever else it has asked for: whoever has let that pass in silence looks at it again.
+    pub(in crate::world) fn distrust(&mut self, party: PartyId, by: f64) {
+        let by = by.min(1.0);
+        let World { parties, proposals, standings, docket, .. } = self;
+        let distrust = &mut parties.distrust[party.idx()];
+        *distrust += (1.0 - *distrust) * by;
+        for slot in docket.open().iter().filter(|_| by > 0.0) {
+            let standing = &mut standings[slot.idx()];
+            let at = standing.proposal.idx();
+            if proposals.proposer[at] == party {
+                proposals.doubt[at] += (1.0 - proposals.doubt[at]) * by;
+                standing.doubted = true;
+            }
+        }
+    }
+
+    /// Work that was done well restores some of the trust in whoever proposed it.
+    pub(in crate::world) fn forgive(&mut self, proposal: ProposalId) {
+        self.parties.distrust[self.proposals.proposer[proposal.idx()].idx()] *= 1.0 - FORGIVEN;
+    }
+
+    /// A proposal was stopped: its proposer is trusted less the more of those who took part named self-dealing. In a community of accounts
+    /// a name is changed too easily for that.
+    pub(in crate::world) fn note_accusations(&mut self, proposal: ProposalId) {
+        let scenario = self.scenario;
+        let at = proposal.idx();
+        let Sitting { accusers, took_part, .. } = *self.sitting(self.proposals.slot[at]);
+        let body = scenario.sources[self.proposals.source[at].idx()].body;
+        if accusers > 0 && scenario.bodies[body.idx()].kind != BodyKind::Community {
+            let share = f64::from(accusers) / f64::from(took_part.max(accusers));
+            self.distrust(self.proposals.proposer[at], scenario.organisation.vigilance.reaction.0 * share);
+        }
+    }
+
+    /// Diverted money is noticed: its proposer is not trusted any more, and everybody but the insiders feels what was taken, less what it
+    /// has feared already.
+    pub(in crate::world) fn take_in_discovery(&mut self, proposal: ProposalId) {
+        let law = &self.scenario.organisation.vigilance;
+        let taken = self.taken(proposal.idx());
+        self.distrust(self.proposals.proposer[proposal.idx()], law.reaction.0 * (taken / law.materiality.value()).min(1.0));
+        let felt = law.reaction.0 * self.scenario.value.diversion_loss.0 * taken;
+        let Parties { satisfaction, bought, .. } = &mut self.parties;
+        satisfaction.iter_mut().zip(bought).filter(|(_, bought)| !**bought).for_each(|(satisfaction, _)| *satisfaction -= felt);
+        self.concerns.fears.retain(|fear| {
+            let is_his = fear.proposal == proposal;
+            satisfaction[fear.party.idx()] += if is_his { fear.felt.min(felt) } else { 0.0 };
+            !is_his
+        });
+        self.climate.stir();
+    }
+
+    /// Somebody has read what only time can stop any more, and thinks ill of it.
+    ///
+    /// * `bad`: how ill, units of merit.
+    pub(in crate::world) fn dread(&mut self, party: PartyId, slot: Slot, bad: f64) {
+        let proposal = self.standings[slot.idx()].proposal;
+        let felt = self.scenario.organisation.vigilance.reaction.0 * self.proposals.stakes[proposal.idx()] * bad;
+        let place = self.concerns.fears.binary_search_by_key(&(proposal, party), |fear| (fear.proposal, fear.party));
+        let more = felt - place.map_or(0.0, |before| self.concerns.fears[before].felt);
+        if more > 0.0 {
+            self.parties.satisfaction[party.idx()] -= more;
+            match place {
+                Ok(before) => self.concerns.fears[before].felt = felt,
+                Err(place) => self.concerns.fears.insert(place, Fear { proposal, party, felt }),
+            }
+            self.climate.stir();
+        }
+    }
+
+    /// What was feared of a proposal is over if it is not carried out. If it is, a theft is remembered until it is discovered, and
+    /// whatever else it was shows when the work is done.
+    pub(in crate::world) fn settle_fears(&mut self, proposal: ProposalId, is_executed: bool) {
+        if is_executed && self.proposals.diverted[proposal.idx()] > Money(0) {
+            return;
+        }
+        let World { concerns: Concerns { fears, .. }, parties, climate, .. } = self;
+        for fear in fears.extract_if(.., |fear| fear.proposal == proposal).filter(|_| !is_executed) {
+            parties.satisfaction[fear.party.idx()] += fear.felt;
+            climate.stir();
+        }
+    }
+
+    /// Somebody tells others that money would go astray: they believe it by half, and look.
+    pub(in crate::world) fn spread(&mut self, party: PartyId, slot: Slot) {
+        let proposal = self.standings[slot.idx()].proposal;
+        let at = proposal.idx();
+        if !std::mem::replace(&mut self.proposals.told[at], true) {
+            self.proposals.doubt[at] += 0.5 * (1.0 - self.proposals.doubt[at]);
+            self.events.push(Event::Warned(party, proposal));
+            self.raise_alarm(slot);
+        }
+    }
+
+    /// A body has let a proposal pass. Its members hear of it: whoever was not at the meeting reads the minutes.
+    pub(in crate::world) fn note_passage(&mut self, slot: Slot, body: BodyId, at_meeting: bool) {
+        if self.scenario.organisation.vigilance.candour.num == 0 {
+            return;
+        }
+        if at_meeting {
+            self.read_minutes(slot, body);
+        }
+        self.concerns.passed.push((slot, body));
+    }
+}

@@ -1,0 +1,96 @@
+//! The lobby: proposals that wait until their proposer may bring another. The wait counts as delay, so a limit has its cost.
+
+use crate::reuse::reusable;
+use crate::world::World;
+use folkmoot_base::rules::admission::Applicant;
+use folkmoot_base::rules::route::{self, Step};
+use folkmoot_base::units::{KindId, PartyId, ProposalId};
+
+/// What waits, and how everybody's requests stand.
+#[derive(Default)]
+pub(in crate::world) struct Lobby {
+    waiting: Vec<ProposalId>,
+    /// By kind and party; empty until a kind with limits is asked for.
+    applicants: Vec<Applicant>,
+}
+
+reusable!(Lobby: waiting, applicants);
+
+impl World<'_> {
+    /// A new proposal enters its route, or waits.
+    pub(in crate::world) fn present(&mut self, proposal: ProposalId) {
+        if !self.admit(proposal) {
+            self.lobby.waiting.push(proposal);
+        }
+    }
+
+    /// The morning: what has waited enters, the oldest first, as far as there is room.
+    pub(crate) fn admit_waiting(&mut self) {
+        let mut waiting = std::mem::take(&mut self.lobby.waiting);
+        waiting.retain(|proposal| !self.admit(*proposal));
+        self.lobby.waiting = waiting;
+    }
+
+    /// Whether a request of this party's would enter its route today.
+    pub(in crate::world) fn has_room(&self, kind: KindId, party: PartyId) -> bool {
+        let applicant = self.lobby.applicants.get(self.applicant_idx(kind, party)).copied().unwrap_or_default();
+        self.scenario.kinds[kind.idx()].admission.has_room(applicant, self.now)
+    }
+
+    /// Whether enough tokens stand behind a request: the insiders put theirs together, and for honest work any one holder stands in.
+    pub(crate) fn has_backing(&self, kind: KindId, is_adversary: bool) -> bool {
+        self.scenario.kinds[kind.idx()].admission.holding.is_none_or(|least| {
+            let mut held = self.parties.side(is_adversary).map(|p| self.parties.tokens[p].0);
+            if is_adversary { held.sum::<u64>() >= least.0 } else { held.any(|tokens| tokens >= least.0) }
+        })
+    }
+
+    /// Whether a party may ask no more, since a theft of its own has come out.
+    pub(in crate::world) fn is_barred(&self, kind: KindId, party: PartyId) -> bool {
+        self.scenario.kinds[kind.idx()].admission.bars_thieves && self.plot.is_exposed(party)
+    }
+
+    /// Whether a proposal that has passed is void, since it could not be made any more.
+    pub(in crate::world) fn is_void(&self, proposal: ProposalId) -> bool {
+        let (kind, at) = (self.kind_of(proposal), proposal.idx());
+        self.is_barred(kind, self.proposals.proposer[at]) || !self.has_backing(kind, self.proposals.adversary[at])
+    }
+
+    /// A proposal has left its route.
+    pub(in crate::world) fn release(&mut self, proposal: ProposalId, is_stopped: bool) {
+        let now = self.now;
+        if let Some(applicant) = self.applicant(proposal) {
+            applicant.n_open -= 1;
+            applicant.last_stopped = if is_stopped { Some(now) } else { applicant.last_stopped };
+        }
+    }
+
+    fn admit(&mut self, proposal: ProposalId) -> bool {
+        let kind = self.kind_of(proposal);
+        if !self.has_room(kind, self.proposals.proposer[proposal.idx()]) {
+            return false;
+        }
+        if let Some(applicant) = self.applicant(proposal) {
+            applicant.n_open += 1;
+        }
+        match route::begin(&self.scenario.kinds[kind.idx()].route, self.proposals.cost[proposal.idx()]) {
+            Step::Enter(stage) => self.queues.join(proposal, stage, self.now),
+            _ => self.docket.accept(proposal),
+        }
+        true
+    }
+
+    /// `None` where nobody counts.
+    fn applicant(&mut self, proposal: ProposalId) -> Option<&mut Applicant> {
+        let kind = self.kind_of(proposal);
+        self.scenario.kinds[kind.idx()].admission.is_paced().then(|| {
+            let idx = self.applicant_idx(kind, self.proposals.proposer[proposal.idx()]);
+            self.lobby.applicants.resize(self.scenario.kinds.len() * self.parties.group.len(), Applicant::default());
+            &mut self.lobby.applicants[idx]
+        })
+    }
+
+    fn applicant_idx(&self, kind: KindId, party: PartyId) -> usize {
+        kind.idx() * self.parties.group.len() + party.idx()
+    }
+}

@@ -1,0 +1,67 @@
+//! What is in force where proposals of a kind take each other's place, and who still approves of it.
+
+use crate::reuse::Reuse;
+use crate::world::World;
+use crate::world::attention::readers::Act;
+use crate::world::decisions::proposal_state::Slot;
+use folkmoot_base::units::{PartyId, Weight};
+
+/// The last proposal of a kind that was lifted in a stage: its approval, and whose that is.
+#[derive(Clone, Debug, Default)]
+struct InForce {
+    approval: Weight,
+    supporters: Vec<(PartyId, Weight)>,
+}
+
+impl InForce {
+    /// Somebody no longer approves of it.
+    fn loses(&mut self, party: PartyId) {
+        if let Some(at) = self.supporters.iter().position(|(supporter, _)| *supporter == party) {
+            self.approval -= self.supporters.swap_remove(at).1;
+        }
+    }
+}
+
+/// What is in force, by stage of a kind.
+#[derive(Default)]
+pub(in crate::world) struct Hats {
+    in_force: Vec<InForce>,
+}
+
+impl Hats {
+    /// Nothing is in force.
+    pub fn restart(&mut self, n_rows: usize) {
+        self.in_force.resize_with(n_rows, InForce::default);
+        let restarted = |there: &mut InForce| InForce { supporters: there.supporters.emptied(), ..InForce::default() };
+        self.in_force.iter_mut().for_each(|there| *there = restarted(there));
+    }
+
+    /// The weight of those who still approve of what is in force.
+    pub fn approval(&self, row: usize) -> Weight {
+        self.in_force[row].approval
+    }
+
+    /// A party approves of something else.
+    pub fn withdraw(&mut self, party: PartyId, row: usize) {
+        self.in_force[row].loses(party);
+    }
+
+    /// A party has left.
+    pub fn withdraw_everywhere(&mut self, party: PartyId) {
+        self.in_force.iter_mut().for_each(|there| there.loses(party));
+    }
+}
+
+impl World<'_> {
+    /// A proposal takes the place of what was in force.
+    pub(in crate::world) fn lift(&mut self, slot: Slot) {
+        let standing = &self.standings[slot.idx()];
+        let row = self.row_of_kind(standing.proposal, standing.sitting.stage);
+        let there = &mut self.hats.in_force[row];
+        there.approval = standing.sitting.count.yes.weight;
+        there.supporters.clear();
+        let readers = &standing.readers;
+        let approves = (0_u32..).zip(&readers.act).filter(|(_, act)| **act == Act::Yes);
+        there.supporters.extend(approves.map(|(party, _)| (PartyId(party), standing.sitting.weight[party as usize])));
+    }
+}

@@ -1,0 +1,114 @@
+//! Rounds end: what waited in them is decided together.
+
+use crate::scenario::Scenario;
+use crate::world::World;
+use crate::world::attention::readers::Act;
+use crate::world::decisions::proposal_state::{Slot, Standing};
+use folkmoot_base::rules::choice::{Choice, Slate};
+use folkmoot_base::rules::round::{Request, Table};
+use folkmoot_base::rules::{Mechanism, Round, Rule};
+use folkmoot_base::units::{Money, Tick};
+
+/// What is decided together, and who waits for it. Kept for its buffers.
+#[derive(Clone, Debug, Default)]
+pub(in crate::world) struct Rounds {
+    table: Table,
+    slate: Slate,
+    waiting: Vec<Slot>,
+    /// What rounds have chosen this morning: it is committed in the evening only, and the next round must not count on it.
+    promised: Money,
+    promised_at: Tick,
+}
+
+impl Rounds {
+    /// For a scenario in which anything is decided together; `None` for others.
+    pub fn of(scenario: &Scenario) -> Option<Box<Rounds>> {
+        let mut stages = scenario.kinds.iter().flat_map(|kind| &kind.route);
+        stages.any(|stage| stage.mechanism.is_joint()).then(Box::default)
+    }
+
+    /// Nothing is promised, in the room of another run: whoever needs a list of these clears it first.
+    pub fn restarted(mut self: Box<Self>) -> Box<Rounds> {
+        let Rounds { table, slate, waiting, .. } = std::mem::take(&mut *self);
+        *self = Rounds { table, slate, waiting, ..Rounds::default() };
+        self
+    }
+}
+
+impl World<'_> {
+    /// Decides the rounds that end this morning: each stage of each kind of decision is a round of its own. Whether a proposal is
+    /// chosen is told to its rule, which has its word on it like any other.
+    pub(in crate::world) fn close_rounds(&mut self) {
+        let Some(mut rounds) = self.rounds.take() else { return };
+        if std::mem::replace(&mut rounds.promised_at, self.now) != self.now {
+            rounds.promised = Money(0);
+        }
+        for (kind, of) in self.scenario.kinds.iter().enumerate() {
+            for (stage, rule) in (0_u8..).zip(&of.route) {
+                if let Mechanism::Round(rule) = &rule.mechanism {
+                    if self.gather(rule, (kind, stage), &mut rounds.waiting) {
+                        self.share_out(rule, &mut rounds);
+                    }
+                } else if let Mechanism::Choice(rule) = &rule.mechanism
+                    && self.gather(rule, (kind, stage), &mut rounds.waiting)
+                {
+                    self.choose_each(rule, &mut rounds);
+                }
+            }
+        }
+        self.rounds = Some(rounds);
+    }
+
+    /// Finds those who have waited in a stage for this morning, the oldest first; `false` if there are none.
+    fn gather(&self, rule: &dyn Rule, (kind, stage): (usize, u8), waiting: &mut Vec<Slot>) -> bool {
+        waiting.clear();
+        waiting.extend(self.docket.open().iter().copied().filter(|slot| {
+            let standing = &self.standings[slot.idx()];
+            let here =
+                standing.sitting.live && standing.sitting.stage.0 == stage && rule.ends(standing.sitting.opened) <= self.now;
+            here && self.kind_of(standing.proposal).idx() == kind
+        }));
+        waiting.sort_unstable_by_key(|slot| self.standings[slot.idx()].proposal);
+        !waiting.is_empty()
+    }
+
+    /// Each body chooses among what lies before it.
+    fn choose_each(&mut self, rule: &Choice, rounds: &mut Rounds) {
+        let Rounds { waiting, slate, .. } = rounds;
+        self.line_up(waiting);
+        let mut rest = &waiting[..];
+        while let Some(first) = rest.first() {
+            let by = self.compared_by(*first);
+            let (together, others) = rest.split_at(rest.partition_point(|slot| self.compared_by(*slot) <= by));
+            self.choose(rule, together, slate);
+            rest = others;
+        }
+    }
+
+    fn share_out(&mut self, rule: &Round, rounds: &mut Rounds) {
+        let Rounds { table, waiting, promised, .. } = rounds;
+        let World { standings, proposals, treasury, .. } = self;
+        table.clear();
+        table.requests.extend(waiting.iter().map(|slot| {
+            let standing = &standings[slot.idx()];
+            Request { cost: proposals.cost[standing.proposal.idx()], count: standing.sitting.count }
+        }));
+        if rule.by.asks_who() {
+            for party in 0..standings[waiting[0].idx()].readers.act.len() {
+                table.add_voter(waiting.iter().map(|slot| {
+                    let Standing { readers, sitting, .. } = &standings[slot.idx()];
+                    if readers.act[party] == Act::Yes { sitting.weight[party].0 } else { 0 }
+                }));
+            }
+        }
+        let free = Money(treasury.free().0.saturating_sub(promised.0));
+        let budget = if treasury.is_limited() { rule.budget.min(free) } else { rule.budget };
+        rule.share_out(budget, table);
+        for (slot, passes) in waiting.iter().zip(&table.passes) {
+            standings[slot.idx()].sitting.chosen = Some(*passes);
+            if *passes {
+                *promised += proposals.cost[standings[slot.idx()].proposal.idx()];
+            }
+        }
+    }
+}

@@ -1,0 +1,105 @@
+//! Who took part in a stage that has ended, and how many usually do.
+
+use crate::event::Event;
+use crate::reuse::Reuse;
+use crate::world::World;
+use crate::world::attention::readers::{Act, Marks, Readers};
+use crate::world::decisions::proposal_state::Slot;
+use crate::world::decisions::stage_state::Sitting;
+use folkmoot_base::rules::route::Stage;
+use folkmoot_base::rules::{Asks, Count, Side, Verdict, turnout};
+use folkmoot_base::units::{ProposalId, Ratio, StageId};
+
+/// What a stage came to when it ended, as its rule counted it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Closing {
+    /// What was decided on.
+    pub proposal: ProposalId,
+    /// Which stage.
+    pub stage: StageId,
+    /// Ballots.
+    pub count: Count,
+    /// Objections that stood.
+    pub objections: Side,
+    /// Everybody entitled.
+    pub electorate: Side,
+    /// Turnout that was usual until then.
+    pub usual_turnout: Ratio,
+    /// Whether patience ran out before the rule had an answer.
+    pub expired: bool,
+    /// Whether the stage was locked, so that nothing could pass.
+    pub locked: bool,
+}
+
+/// How many usually take part, and what the stages came to that ended today.
+#[derive(Default)]
+pub(in crate::world) struct Participation {
+    /// By stage of a kind.
+    usual: Vec<Ratio>,
+    closings: Vec<Closing>,
+}
+
+impl Participation {
+    /// Half are expected everywhere.
+    pub fn restart(&mut self, n_rows: usize) {
+        *self = Participation { usual: self.usual.emptied(), closings: self.closings.emptied() };
+        self.usual.resize(n_rows, Ratio::HALF);
+    }
+
+    /// Forgets what ended yesterday.
+    pub fn begin_tick(&mut self) {
+        self.closings.clear();
+    }
+
+    /// The turnout that is usual in a stage of a kind.
+    pub fn usual(&self, row: usize) -> Ratio {
+        self.usual[row]
+    }
+}
+
+impl World<'_> {
+    /// What the stages came to that ended in the current tick, in the order of their events.
+    pub fn closings(&self) -> &[Closing] {
+        &self.participation.closings
+    }
+
+    /// How many of those entitled took part: voted or objected, or read where silence is an answer. Nobody where nobody is asked.
+    pub(in crate::world) fn note_turnout(&mut self, stage: &Stage, slot: Slot) -> u32 {
+        let standing = &self.standings[slot.idx()];
+        let Some(body) = self.seats.row(standing.sitting.row).body.filter(|_| stage.mechanism.asks() != Asks::Nothing) else {
+            return 0;
+        };
+        let reading = match stage.mechanism.asks() {
+            Asks::Objection => Marks::OBJECTED | Marks::READ,
+            Asks::Ballot | Asks::Consent | Asks::Choice(_) | Asks::Nothing => Marks::OBJECTED,
+        };
+        let Readers { marks, act, .. } = &standing.readers;
+        // Without a branch and without a check for overflow, so that many are counted at once.
+        let took_part = |(act, marks): (&Act, &Marks)| {
+            u32::from(marks.any(Marks::SEATED)) & (u32::from(*act != Act::None) | u32::from(marks.any(reading)))
+        };
+        let runs = self.seats.runs(body).iter().map(|run| run.parties());
+        let part: u32 =
+            runs.map(|range| act[range.clone()].iter().zip(&marks[range]).map(took_part).fold(0, u32::wrapping_add)).sum();
+        let part = part.min(standing.sitting.electorate.seats);
+        self.events.push(Event::TookPart(standing.proposal, part, standing.sitting.electorate.seats));
+        part
+    }
+
+    /// Notes what a stage came to. Ballots have a usual turnout, which quorums may follow: it takes in those that have ended.
+    pub(in crate::world) fn note_closing(&mut self, stage: &Stage, slot: Slot) {
+        let proposal = self.standings[slot.idx()].proposal;
+        let Sitting { stage: id, row: seats, count, objections, electorate, .. } = *self.sitting(slot);
+        let locked = self.locks.is_locked(seats);
+        let row = self.row_of_kind(proposal, id);
+        let verdict = || stage.mechanism.verdict(&self.facts(&self.standings[slot.idx()], &self.sitting(slot).groups));
+        let is_late = stage.lapses_after.is_some_and(|patience| self.now.since(self.sitting(slot).opened) >= patience);
+        let expired = is_late && verdict() == Verdict::Open;
+        let Participation { usual, closings } = &mut self.participation;
+        closings.push(Closing { proposal, stage: id, count, objections, electorate, usual_turnout: usual[row], expired, locked });
+        if stage.mechanism.asks() == Asks::Ballot {
+            let cast = Ratio::new(count.cast().weight.0, electorate.weight.0);
+            usual[row] = turnout::next_usual(usual[row], cast.unwrap_or(Ratio { num: 0, den: 1 }));
+        }
+    }
+}

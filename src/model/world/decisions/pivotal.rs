@@ -1,0 +1,366 @@
+//! Who was decisive: would a stage have led elsewhere had somebody stayed away? And who could have turned it by any act of its
+//! own? Same state, same dice, one step.
+//!
+//! What counts is where the proposal goes from here, not the name of the ending: it is refused by votes against as by votes that
+//! are missing. A stage that would not be over yet is taken to its last day, on which nobody else has said anything; what nobody
+//! ends then is another fate than any.
+
+use crate::event::Event;
+use crate::world::World;
+use crate::world::attention::readers::{Act, Marks, Readers};
+use crate::world::decisions::proposal_state::{Slot, Standing};
+use crate::world::decisions::stage_state::NO_RUN;
+use folkmoot_base::rules::route::{self, Ending, Judge, Stage, Step};
+use folkmoot_base::rules::{Asks, Count, Facts, GroupFacts, Side};
+use folkmoot_base::units::{BodyId, GroupId, PartyId, Ticks, Weight};
+use std::ops::Range;
+
+/// What is left of a stage's facts without some of those who acted.
+#[derive(Clone, Debug, Default)]
+struct Counterfactual {
+    count: Count,
+    objections: Side,
+    pending: Side,
+    groups: Vec<GroupFacts>,
+    /// Whether ballots are in the groups too.
+    by_group: bool,
+}
+
+impl Counterfactual {
+    fn start(&mut self, standing: &Standing) {
+        self.by_group = standing.sitting.by_group;
+        self.count = standing.sitting.count;
+        self.objections = standing.sitting.objections;
+        self.pending = standing.sitting.pending;
+        self.groups.clear();
+        self.groups.extend_from_slice(&standing.sitting.groups);
+    }
+
+    /// Without what a reader in this run of seats did.
+    fn drop(&mut self, standing: &Standing, p: usize, run: u32) {
+        self.take(standing.readers.act[p], standing.sitting.carries(p), run);
+    }
+
+    /// Without that much of an act.
+    fn take(&mut self, act: Act, part: Side, run: u32) {
+        self.each_side(act, run, |side| {
+            side.seats -= part.seats;
+            side.weight -= part.weight;
+        });
+    }
+
+    /// As if a reader in this run had done this instead, with all that it speaks for.
+    fn add(&mut self, standing: &Standing, p: usize, run: u32, act: Act) {
+        self.each_side(act, run, |side| *side = *side + standing.sitting.carries(p));
+    }
+
+    /// The sums that an act goes into.
+    fn each_side(&mut self, act: Act, run: u32, change: impl Fn(&mut Side)) {
+        if self.by_group {
+            let group = &mut self.groups[run as usize];
+            match act {
+                Act::Yes => change(&mut group.approvals),
+                Act::No | Act::Veto | Act::Abstain => change(&mut group.refusals),
+                Act::None | Act::Judged | Act::Stands => {}
+            }
+        }
+        match act {
+            Act::None => {}
+            Act::Yes => change(&mut self.count.yes),
+            Act::No => change(&mut self.count.no),
+            Act::Abstain => change(&mut self.count.abstain),
+            Act::Veto => {
+                change(&mut self.count.no);
+                change(&mut self.objections);
+            }
+            Act::Judged => change(&mut self.pending),
+            Act::Stands => {
+                change(&mut self.objections);
+                change(&mut self.groups[run as usize].objections);
+            }
+        }
+    }
+}
+
+/// What the seats of one run did, by act: in one walk over them, so that single seats are looked at only where one may count.
+#[derive(Clone, Copy, Debug)]
+struct Conduct {
+    /// Those who did it.
+    sums: [Side; Act::ALL.len()],
+    /// The heaviest of them.
+    heaviest: [Option<(Weight, usize)>; Act::ALL.len()],
+}
+
+impl Conduct {
+    /// Of the readers in a range who are entitled, or were when they acted.
+    fn of(standing: &Standing, range: Range<usize>) -> Conduct {
+        let (first, weights) = (range.start, standing.sitting.weight.of(range.clone()));
+        match standing.sitting.mandates.is_empty() {
+            true => Conduct::count(&standing.readers, range, |p| Side { seats: 1, weight: weights[p - first] }),
+            false => Conduct::count(&standing.readers, range, |p| standing.sitting.carries(p)),
+        }
+    }
+
+    #[inline]
+    fn count(readers: &Readers, range: Range<usize>, carries: impl Fn(usize) -> Side) -> Conduct {
+        let mut conduct = Conduct { sums: [Side::default(); Act::ALL.len()], heaviest: [None; Act::ALL.len()] };
+        // What is heavier than the heaviest so far: the first of equals is kept.
+        let mut bars = [Weight(0); Act::ALL.len()];
+        let seats = readers.act[range.clone()].iter().zip(&readers.marks[range.clone()]);
+        for (p, (act, marks)) in range.zip(seats) {
+            let (at, carried) = (*act as usize, carries(p));
+            conduct.sums[at] = conduct.sums[at] + carried;
+            if carried.weight >= bars[at] && marks.any(Marks::SEATED) {
+                bars[at] = carried.weight + Weight(1);
+                conduct.heaviest[at] = Some((carried.weight, p));
+            }
+        }
+        conduct
+    }
+
+    /// Whether anybody did anything.
+    fn acted(&self) -> bool {
+        self.sums.iter().skip(1).any(|side| side.seats > 0)
+    }
+}
+
+/// What a member can do in a stage, as far as the rule counts it. Whether an objection that others judge would stand is not for
+/// its author to say, so it turns nothing.
+fn acts(stage: &Stage) -> &'static [Act] {
+    match (stage.mechanism.asks(), stage.judge) {
+        (Asks::Nothing | Asks::Choice(_), _) => &[],
+        (Asks::Ballot, _) if stage.mechanism.takes_vetoes() => &[Act::None, Act::Yes, Act::No, Act::Abstain, Act::Veto],
+        (Asks::Ballot, _) => &[Act::None, Act::Yes, Act::No, Act::Abstain],
+        (Asks::Consent, Judge::Nobody) => &[Act::None, Act::Yes, Act::Stands],
+        (Asks::Consent, _) => &[Act::None, Act::Yes],
+        (Asks::Objection, Judge::Nobody) => &[Act::None, Act::Stands],
+        (Asks::Objection, _) => &[Act::None],
+    }
+}
+
+/// What has been tried within a run of seats, by act: whoever weighs no more than somebody who turned nothing turns nothing, whoever
+/// weighs no less than somebody who turned the stage turns it. No rule gives less weight more to say.
+#[derive(Clone, Copy)]
+struct Trials {
+    /// Up to these weights, exclusive, nothing turns.
+    nothing_below: [Weight; Act::ALL.len()],
+    /// From these weights on something does.
+    something_from: [Weight; Act::ALL.len()],
+}
+
+impl Trials {
+    const NOTHING: Trials =
+        Trials { nothing_below: [Weight(0); Act::ALL.len()], something_from: [Weight(u64::MAX); Act::ALL.len()] };
+
+    /// Whether anybody may turn the stage, as far as the heaviest of each act tell.
+    fn may_any_turn(
+        &mut self,
+        standing: &Standing,
+        conduct: &Conduct,
+        acts: &[Act],
+        mut trial: impl FnMut(usize) -> bool,
+    ) -> bool {
+        let mut turns = |act: &Act| {
+            let heaviest = conduct.heaviest[*act as usize];
+            heaviest.is_some_and(|(weight, p)| self.turns(*act, weight, || trial(p)))
+        };
+        !standing.sitting.mandates.is_empty() || acts.iter().any(&mut turns)
+    }
+
+    /// Whether somebody turns nothing, as follows from earlier trials.
+    #[inline]
+    fn is_hopeless(&self, act: Act, weight: Weight) -> bool {
+        weight < self.nothing_below[act as usize]
+    }
+
+    /// Whether somebody turns the stage, by trial if that does not follow from earlier ones.
+    #[inline]
+    fn turns(&mut self, act: Act, weight: Weight, trial: impl FnOnce() -> bool) -> bool {
+        if self.is_hopeless(act, weight) {
+            return false;
+        }
+        if weight >= self.something_from[act as usize] {
+            return true;
+        }
+        let turns = trial();
+        if turns {
+            self.something_from[act as usize] = weight;
+        } else {
+            self.nothing_below[act as usize] = weight + Weight(1);
+        }
+        turns
+    }
+}
+
+/// What does not change when somebody stays away.
+#[derive(Clone, Copy)]
+struct Frame<'s> {
+    stage: &'s Stage,
+    ending: Ending,
+    /// Where each ending leads: one way out for whatever is refused.
+    fates: [Step; 3],
+    /// How long the stage can last.
+    longest: Ticks,
+    /// As they are, but for the groups.
+    facts: Facts<'s>,
+}
+
+impl Frame<'_> {
+    /// Whether the proposal would have gone elsewhere, or nowhere.
+    fn differs(&self, without: &Counterfactual) -> bool {
+        let mut facts = Facts {
+            count: without.count,
+            // With delegation no ballot counts as final here, so the stage is taken to its last day.
+            own_ballots: self.facts.own_ballots.map(|_| Default::default()),
+            objections: without.objections,
+            pending: without.pending,
+            groups: &without.groups,
+            memory: self.stage.mechanism.memory_without(self.facts.memory, &self.facts.count, &without.count),
+            ..self.facts
+        };
+        let ending = self.stage.ending(&facts).or_else(|| {
+            facts.elapsed = self.longest;
+            self.stage.ending(&facts)
+        });
+        ending.is_none_or(|ending| self.fates[ending as usize] != self.fates[self.ending as usize])
+    }
+}
+
+/// Kept for its buffers: whoever needs one fills it first.
+#[derive(Default)]
+pub(in crate::world) struct Scratch {
+    without: Counterfactual,
+    conducts: Vec<Conduct>,
+    /// Whether nobody wants to know.
+    is_off: bool,
+}
+
+impl World<'_> {
+    /// Nobody is told decisive any more, in this run and in those that follow.
+    pub(crate) fn skip_pivots(&mut self) {
+        self.pivotal.is_off = true;
+    }
+
+    /// Tells who was decisive in a stage that ends like this, then who could have been.
+    pub(in crate::world) fn note_who_counted(&mut self, stage: &Stage, slot: Slot, ending: Ending) {
+        let standing = &self.standings[slot.idx()];
+        let Some(body) = self.seats.row(standing.sitting.row).body.filter(|_| !self.pivotal.is_off) else { return };
+        let at = standing.proposal.idx();
+        let route = &self.scenario.kinds[self.kind_of(standing.proposal).idx()].route;
+        let fate = |ending| {
+            let (cost, revisions) = (self.proposals.cost[at], self.proposals.revisions[at]);
+            match route::advance(route, standing.sitting.stage, ending, cost, revisions) {
+                Step::Lapsed | Step::Withdrawn => Step::Rejected,
+                step => step,
+            }
+        };
+        let frame = Frame {
+            stage,
+            ending,
+            fates: Ending::ALL.map(fate),
+            longest: standing.sitting.latest.since(standing.sitting.opened),
+            facts: self.facts(standing, &[]),
+        };
+        self.pivotal.conducts.clear();
+        let row = self.seats.row(standing.sitting.row);
+        self.pivotal.conducts.extend(self.seats.runs(body).iter().map(|run| Conduct::of(standing, run.up_to(row.seats))));
+        self.note_decisive(&frame, slot);
+        self.note_who_could_turn(&frame, slot, body);
+    }
+
+    /// Notes every party that some other act of its own would have turned the stage by.
+    fn note_who_could_turn(&mut self, frame: &Frame, slot: Slot, body: BodyId) {
+        let World { standings, seats, parties, events, pivotal: Scratch { without, conducts, .. }, .. } = self;
+        let standing = &standings[slot.idx()];
+        let (row, readers) = (seats.row(standing.sitting.row), &standing.readers);
+        let acts = acts(frame.stage);
+        for ((idx, run), conduct) in (0..).zip(seats.runs(body)).zip(conducts) {
+            let mut turns_by_another_act = |p: usize| {
+                acts.iter().filter(|act| **act != readers.act[p]).any(|act| {
+                    without.start(standing);
+                    without.drop(standing, p, idx);
+                    without.add(standing, p, idx, *act);
+                    frame.differs(without)
+                })
+            };
+            let mut trials = Trials::NOTHING;
+            if !trials.may_any_turn(standing, conduct, &Act::ALL, &mut turns_by_another_act) {
+                continue;
+            }
+            for p in run.up_to(row.seats) {
+                let (act, weight) = (readers.act[p], standing.sitting.carries(p).weight);
+                let may = || parties.active[p] && readers.marks[p].any(Marks::SEATED) && !standing.sitting.is_spoken_for(p);
+                if !trials.is_hopeless(act, weight) && may() && trials.turns(act, weight, || turns_by_another_act(p)) {
+                    events.push(Event::CouldTurn(PartyId::at(p), standing.proposal));
+                }
+            }
+        }
+    }
+
+    /// Tells for whom the stage would have led elsewhere if they had not acted: each member, each group, the adversary's
+    /// insiders.
+    fn note_decisive(&mut self, frame: &Frame, slot: Slot) {
+        let World { standings, parties, events, proposals, pivotal: Scratch { without, conducts, .. }, .. } = self;
+        let standing = &standings[slot.idx()];
+        let (proposal, readers) = (standing.proposal, &standing.readers);
+        for (group, run) in (0..).map(GroupId).zip(&standing.sitting.run_of).filter(|(_, run)| **run != NO_RUN) {
+            let conduct = &conducts[*run as usize];
+            if !conduct.acted() {
+                continue;
+            }
+            without.start(standing);
+            Act::ALL.iter().for_each(|act| without.take(*act, conduct.sums[*act as usize], *run));
+            let mut together = frame.differs(without).then_some(Event::GroupDecisive(group, proposal));
+            let mut turns = |p: usize| {
+                without.start(standing);
+                without.drop(standing, p, *run);
+                frame.differs(without)
+            };
+            let mut trials = Trials::NOTHING;
+            if trials.may_any_turn(standing, conduct, &Act::ALL[1..], &mut turns) {
+                for p in self.scenario.groups[group.idx()].parties().filter(|p| readers.act[*p] != Act::None) {
+                    if trials.turns(readers.act[p], standing.sitting.carries(p).weight, || turns(p)) {
+                        events.push(Event::Decisive(PartyId::at(p), proposal));
+                    }
+                    events.extend(together.take());
+                }
+            }
+            events.extend(together);
+        }
+        let was_bought = |p: &usize| parties.bought[*p] && readers.act[*p] != Act::None;
+        if self.scenario.organisation.adversary.is_some() && (0..readers.act.len()).any(|p| was_bought(&p)) {
+            without.start(standing);
+            for p in (0..readers.act.len()).filter(was_bought) {
+                without.drop(standing, p, standing.sitting.run_of[parties.group[p].idx()]);
+            }
+            if frame.differs(without) {
+                proposals.adversary_decisive[proposal.idx()] = true;
+                events.push(Event::AdversaryDecisive(proposal));
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::scenario::Scenario;
+    use crate::world::decisions::stage_state::Mandate;
+    use folkmoot_base::units::ProposalId;
+
+    #[test]
+    fn whoever_speaks_for_others_takes_their_votes_along() {
+        let scenario = Scenario::load("../../scenarios/partnership.toml").expect("a shipped scenario");
+        let mut standing = Standing::new(ProposalId(0), &scenario);
+        let ten = Side { seats: 10, weight: Weight(10) };
+        standing.sitting.mandates = vec![Mandate { side: ten, spoken_for: false }; 2];
+        standing.readers.act[0] = Act::Yes;
+        standing.sitting.count.yes = Side { seats: 19, weight: Weight(19) };
+        standing.sitting.count.no = Side { seats: 7, weight: Weight(7) };
+        let mut without = Counterfactual::default();
+        without.start(&standing);
+        without.drop(&standing, 0, 0);
+        without.add(&standing, 0, 0, Act::No);
+        assert_eq!([without.count.yes.weight, without.count.no.weight], [Weight(9), Weight(17)]);
+    }
+}

@@ -1,0 +1,70 @@
+//! Where an open proposal stands: what goes with it from stage to stage, who has read it, and the stage that it is in.
+
+use crate::scenario::Scenario;
+use crate::world::attention::readers::{Marks, Readers};
+use crate::world::decisions::stage_state::Sitting;
+use folkmoot_base::units::{BodyId, PartyId, ProposalId};
+use std::sync::Arc;
+
+/// The place of an open proposal in the tables of open proposals. Slots are used again.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Slot(pub u32);
+
+impl Slot {
+    /// Its row.
+    pub fn idx(self) -> usize {
+        self.0 as usize
+    }
+}
+
+/// An open proposal.
+#[derive(Clone, Debug)]
+pub(in crate::world) struct Standing {
+    pub proposal: ProposalId,
+    /// The stage that is open, or the last that was.
+    pub sitting: Sitting,
+    /// Appeals so far in this stage: each is a sitting of its own.
+    pub round: u8,
+    /// Whether its proposer has been caught since anybody looked.
+    pub doubted: bool,
+    /// How conspicuous it is on a desk: 1 until somebody objects.
+    pub salience: f64,
+    /// Whose members read it: those who decide, and while only time does, those who may still do something about it.
+    pub audience: Option<BodyId>,
+    pub readers: Readers,
+}
+
+impl Standing {
+    /// A proposal before its first stage.
+    pub fn new(proposal: ProposalId, scenario: &Scenario) -> Standing {
+        Standing::of(proposal, Sitting::new(scenario.groups.len()), Readers::new(scenario))
+    }
+
+    /// Another proposal takes the place of one that is decided.
+    pub fn restart(&mut self, proposal: ProposalId) {
+        let weight = Arc::clone(&self.sitting.weight);
+        *self = Standing::of(proposal, self.sitting.emptied(weight), self.readers.restarted());
+    }
+
+    fn of(proposal: ProposalId, sitting: Sitting, readers: Readers) -> Standing {
+        Standing { proposal, sitting, round: 0, doubted: false, salience: 1.0, audience: None, readers }
+    }
+
+    /// A seat that has not spoken yet is no longer waited for; `false` if it had no say any more.
+    pub fn give_up(&mut self, p: usize, run: u32) -> bool {
+        let Standing { readers, sitting: Sitting { electorate, groups, weight, .. }, .. } = self;
+        if !readers.marks[p].take(Marks::MAY_ACT) {
+            return false;
+        }
+        readers.marks[p].clear(Marks::SEATED);
+        // Whoever only reads has no seat that was counted.
+        let Some(group) = groups.get_mut(run as usize) else { return false };
+        [electorate, &mut group.electorate].into_iter().for_each(|side| side.take(weight[p]));
+        true
+    }
+
+    /// Whether a party is entitled in the stage that was last open to its body.
+    pub fn seats(&self, party: PartyId) -> bool {
+        self.readers.has(party, Marks::SEATED)
+    }
+}

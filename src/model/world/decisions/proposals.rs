@@ -1,0 +1,81 @@
+//! Proposals: one row per lineage, through all its revisions, in order of submission.
+
+use crate::event::Outcome;
+use crate::world::columns::columns;
+use crate::world::decisions::proposal_state::Slot;
+use folkmoot_base::dice::Lineage;
+use folkmoot_base::units::{Money, PartyId, Point, SourceId, Tick};
+
+columns! {
+    /// One row per proposal, by [`folkmoot_base::units::ProposalId`].
+    Proposals {
+        /// The stream it came from.
+        source: SourceId,
+        /// Address of its dice.
+        lineage: Lineage,
+        /// Which of its source's ideas it is, from 0, those that were kept back among them: the same under every rule.
+        arrival: u32,
+        /// Who brought it forward.
+        proposer: PartyId,
+        /// Cost.
+        cost: Money,
+        /// Cost over the reference cost.
+        size: f64,
+        /// Share of the money at hand that it asks for, 0 to 1.
+        stakes: f64,
+        /// Attention that reading it takes, items: less, the more is at stake.
+        need: f64,
+        /// Probability that readers give to its being dishonest, before they have read it.
+        doubt: f64,
+        /// What all readers get wrong about it together, standard deviations of an error.
+        shared_error: f64,
+        /// Whether somebody has told others that money would go astray.
+        told: bool,
+        /// Merit of what its money pays for, standard deviations of honest merit. Hidden from agents.
+        merit: f64,
+        /// Loss from diversion, units of merit. Hidden from agents.
+        loss: f64,
+        /// Risk that a reader sees.
+        risk: f64,
+        /// How it moves the course from `origin`.
+        step: Point,
+        /// The share of the way to its target that the step covers, 0 to 1.
+        pull: f64,
+        /// The course on the day of its submission, and then on that of its execution.
+        origin: Point,
+        /// Worth for the purpose at submission, units of merit: good above 0, harmful below. Hidden from agents.
+        worth: f64,
+        /// What everybody sees of it once the work is done, with the course and step of the day on which it was carried out: what was
+        /// diverted does not show. 0 before. Hidden from agents.
+        delivered: f64,
+        /// When it was submitted.
+        submitted: Tick,
+        /// How often it went back to its proposer.
+        revisions: u8,
+        /// Whether only its own cell has had a say so far.
+        local: bool,
+        /// Money that will be diverted. Hidden from agents.
+        diverted: Money,
+        /// Whether the adversary chose it. Hidden from agents.
+        adversary: bool,
+        /// Whether the adversary's insiders oppose it, whatever they think of it.
+        obstructed: bool,
+        /// Whether a stage would have led elsewhere without the adversary's insiders.
+        adversary_decisive: bool,
+        /// How it left its route; `None` while it is open.
+        outcome: Option<Outcome>,
+        /// When it left its route; [`Tick::NEVER`] while it is open.
+        decided: Tick,
+        /// When the work on it was done; [`Tick::NEVER`] before.
+        completed: Tick,
+        /// Where it stands while it is open; afterwards another may have the place.
+        slot: Slot,
+    }
+}
+
+impl Proposals {
+    /// Proposals submitted so far.
+    pub fn count(&self) -> usize {
+        self.source.len()
+    }
+}

@@ -1,0 +1,229 @@
+//! Stages are judged, end and lead on; proposals leave their route.
+//!
+#![doc = include_str!("../../odd/routes.md")]
+
+use crate::event::{Event, Outcome};
+use crate::world::World;
+use crate::world::attention::readers::Act;
+use crate::world::decisions::proposal_state::{Slot, Standing};
+use crate::world::decisions::stage_state::{Sitting, end_of};
+use folkmoot_base::rules::route::{self, Ending, Stage, Step};
+use folkmoot_base::rules::{Asks, Facts, GroupFacts, Mechanism, Memory, Setting};
+use folkmoot_base::units::{ProposalId, SourceId, StageId, Tick, Ticks};
+
+/// What a revision leaves of a proposal's course step on each axis.
+const CONCESSION: f64 = 0.5;
+
+impl<'s> World<'s> {
+    /// The morning: stages whose clock has run out are judged, stages that are due open, until nothing is left to do.
+    pub(crate) fn ring(&mut self) {
+        loop {
+            let opened = self.open_due();
+            self.close_rounds();
+            let mut ended = false;
+            for at in 0..self.docket.open().len() {
+                let slot = self.docket.open()[at];
+                let sitting = self.sitting(slot);
+                if sitting.live && sitting.closes <= self.now {
+                    self.shut(slot);
+                    self.judge(slot, self.now);
+                    ended |= !self.sitting(slot).live;
+                }
+            }
+            if !opened && !ended {
+                return;
+            }
+        }
+    }
+
+    /// The evening: stages in which somebody did something today are judged; what follows from it opens tomorrow.
+    pub(crate) fn judge_touched(&mut self) {
+        self.let_pass();
+        self.close_hearings();
+        for at in 0..self.docket.open().len() {
+            let slot = self.docket.open()[at];
+            let sitting = &mut self.standings[slot.idx()].sitting;
+            if sitting.live && std::mem::take(&mut sitting.touched) {
+                let Stage { mechanism, lapses_after, .. } = self.stage(slot);
+                if let Mechanism::Dispute(rule) = mechanism {
+                    self.answer((rule, *lapses_after), slot);
+                }
+                self.judge(slot, self.now + Ticks(1));
+            }
+        }
+    }
+
+    /// The stage of the route that a standing is in.
+    pub(in crate::world) fn stage(&self, slot: Slot) -> &'s Stage {
+        let Standing { proposal, sitting: Sitting { stage, .. }, .. } = self.standings[slot.idx()];
+        &self.scenario.kinds[self.kind_of(proposal).idx()].route[stage.idx()]
+    }
+
+    /// The stage that is open for a proposal, or the last that was.
+    pub(in crate::world) fn sitting(&self, slot: Slot) -> &Sitting {
+        &self.standings[slot.idx()].sitting
+    }
+
+    /// The clock has run out: nobody reads for this stage any more. The closing moment does not count.
+    fn shut(&mut self, slot: Slot) {
+        if self.sitting(slot).stopped < Tick::NEVER || self.stage(slot).mechanism.clock().is_none() {
+            return;
+        }
+        // A window of no length closes on the morning it opened: whoever was asked then is not asked twice by the next stage.
+        self.fresh.retain(|(_, asked)| *asked != slot);
+        self.close_books(slot, self.now);
+    }
+
+    /// Takes a proposal off all desks and agendas; what readers have done so far is kept.
+    pub(in crate::world) fn close_books(&mut self, slot: Slot, morning: Tick) {
+        if self.sitting(slot).stopped < Tick::NEVER {
+            return;
+        }
+        self.stop_reading(slot, morning);
+        if let Some(body) = self.seats.row(self.sitting(slot).row).body {
+            self.hall.take_off_agenda(body, slot);
+        }
+    }
+
+    /// Asks the rule, and ends the stage if it has an answer. Stages that follow open at `next`.
+    fn judge(&mut self, slot: Slot, next: Tick) {
+        let stage = self.stage(slot);
+        if let Some(rule) = stage.mechanism.delegation() {
+            self.count_with_delegates(rule, slot);
+        }
+        if stage.mechanism.counts_groups() {
+            self.count_by_group(slot);
+        }
+        let standing = &self.standings[slot.idx()];
+        let mut facts = self.facts(standing, &standing.sitting.groups);
+        if let Some(memory) = stage.mechanism.remember(&facts) {
+            facts.memory = memory;
+        }
+        let (ending, memory) = (stage.ending(&facts), facts.memory);
+        self.keep_in_mind(stage, slot, memory);
+        if let Some(ending) = ending {
+            self.end_stage(slot, ending, next);
+        }
+    }
+
+    /// What the rule may know of an open stage.
+    pub(in crate::world) fn facts<'g>(&self, standing: &Standing, groups: &'g [GroupFacts]) -> Facts<'g> {
+        let sitting = &standing.sitting;
+        let (at, row) = (standing.proposal.idx(), self.row_of_kind(standing.proposal, sitting.stage));
+        Facts {
+            elapsed: self.now.since(sitting.opened),
+            electorate: sitting.electorate,
+            count: sitting.count,
+            own_ballots: sitting.own_ballots,
+            objections: sitting.objections,
+            pending: sitting.pending,
+            groups,
+            tabled: sitting.tabled,
+            usual_turnout: self.participation.usual(row),
+            memory: sitting.memory,
+            setting: Setting {
+                held: self.is_held(self.proposals.submitted[at]),
+                still: Some(self.seats.row(sitting.row).electorate),
+                in_force: self.hats.approval(row),
+                asked: self.proposals.cost[at],
+                pool: self.treasury.free(),
+                chosen: sitting.chosen,
+                claim: sitting.claim,
+            },
+        }
+    }
+
+    /// Keeps what the rule noted, and moves the end of the stage where that moves it.
+    fn keep_in_mind(&mut self, stage: &Stage, slot: Slot, memory: Memory) {
+        let sitting = &mut self.standings[slot.idx()].sitting;
+        if sitting.memory == memory {
+            return;
+        }
+        sitting.memory = memory;
+        sitting.closes = end_of(sitting.opened, stage.mechanism.wakes_after(memory), stage.lapses_after);
+        sitting.only_no_from = stage.mechanism.takes_only_no_from(memory).map_or(Tick::NEVER, |from| sitting.opened + from);
+    }
+
+    fn end_stage(&mut self, slot: Slot, ending: Ending, next: Tick) {
+        self.close_books(slot, next);
+        self.court.dismiss(slot);
+        // Bonds of objections that nobody ruled on are paid back.
+        self.release_bonds(slot, None, true);
+        let stage = self.stage(slot);
+        self.note_who_counted(stage, slot, ending);
+        let part = self.note_turnout(stage, slot);
+        self.standings[slot.idx()].sitting.took_part = part;
+        let proposal = self.standings[slot.idx()].proposal;
+        let Sitting { stage: stage_id, row: row_idx, .. } = *self.sitting(slot);
+        self.note_closing(stage, slot);
+        if ending == Ending::Pass && self.sitting(slot).for_hat {
+            self.lift(slot);
+        }
+        let appeal = match &stage.mechanism {
+            Mechanism::Jury(rule) if self.close_round(rule, slot, ending) => Some(rule.appeal_takes),
+            _ => None,
+        };
+        let standing = &mut self.standings[slot.idx()];
+        standing.sitting.live = false;
+        standing.readers.act.fill(Act::None);
+        self.events.push(Event::StageEnded(proposal, stage_id, ending));
+        let at = proposal.idx();
+        let source = &self.scenario.sources[self.proposals.source[at].idx()];
+        let is_asked = stage.mechanism.asks() != Asks::Nothing;
+        if let Some(body) = self.standings[slot.idx()].audience.filter(|_| is_asked && ending == Ending::Pass) {
+            self.note_passage(slot, body, stage.at_meeting);
+        }
+        let is_own = !is_asked || self.seats.row(row_idx).body.is_none_or(|body| body == source.body);
+        self.proposals.local[at] &= is_own;
+        if let Some(cell) = source.cell().filter(|_| !is_own && part > 0) {
+            self.hold_to_purpose(cell);
+        }
+        if let Some(takes) = appeal {
+            self.settle_loners(slot);
+            self.queues.rejoin(proposal, stage_id, next + takes);
+            return;
+        }
+        self.go_on(slot, (stage_id, ending), next);
+    }
+
+    /// Where the proposal goes from the stage that has ended.
+    fn go_on(&mut self, slot: Slot, (stage_id, ending): (StageId, Ending), next: Tick) {
+        let proposal = self.standings[slot.idx()].proposal;
+        let at = proposal.idx();
+        let source = &self.scenario.sources[self.proposals.source[at].idx()];
+        let route = &self.scenario.kinds[source.kind.idx()].route;
+        let step = route::advance(route, stage_id, ending, self.proposals.cost[at], self.proposals.revisions[at]);
+        if matches!(step, Step::Enter(_) | Step::Escalate(_) | Step::Revise(..)) {
+            self.settle_loners(slot);
+        }
+        if !matches!(step, Step::Escalate(_)) {
+            self.settle_stakes(proposal, Some(stage_id), ending == Ending::Pass);
+        }
+        match step {
+            Step::Enter(stage) => self.queues.join(proposal, stage, next),
+            Step::Escalate(stage) => {
+                self.events.push(Event::Escalated(proposal, stage));
+                self.queues.join(proposal, stage, next);
+            }
+            Step::Revise(stage, takes) => {
+                self.proposals.revisions[at] += 1;
+                self.proposals.step[at].iter_mut().for_each(|axis| *axis *= CONCESSION);
+                self.proposals.pull[at] *= CONCESSION;
+                self.climate.forget_objections(proposal);
+                self.events.push(Event::Revised(proposal));
+                self.queues.join(proposal, stage, next + takes);
+            }
+            Step::Passed => self.docket.accept(proposal),
+            Step::Rejected => self.decide(proposal, Outcome::Rejected),
+            Step::Lapsed => self.decide(proposal, Outcome::Lapsed),
+            Step::Withdrawn => self.decide(proposal, Outcome::Withdrawn),
+        }
+    }
+
+    /// The row that stands for a stage of a proposal's kind, whoever proposes.
+    pub(in crate::world) fn row_of_kind(&self, proposal: ProposalId, stage: StageId) -> usize {
+        let kind = self.kind_of(proposal);
+        let first = self.scenario.sources.iter().position(|source| source.kind == kind).expect("some source proposes this kind");
+        self.seats.row_of(SourceId::at(first), stage)
+    }
+}

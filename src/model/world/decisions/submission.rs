@@ -1,0 +1,258 @@
+//! Where proposals come from: streams of ideas, and what becomes a proposal.
+//!
+#![doc = include_str!("../../odd/proposals.md")]
+
+use crate::event::Event;
+use crate::scenario::{MOST_MONEY, Scenario, Source};
+use crate::world::World;
+use crate::world::attention::reading::Minds;
+use crate::world::attention::vigilance::Welcome;
+use crate::world::decisions::proposal_state::Slot;
+use folkmoot_base::dice::{Dice, Key, Lineage, Purpose, Stream, axes};
+use folkmoot_base::math;
+use folkmoot_base::units::{MAX_AXES, Money, PartyId, Point, ProposalId, SourceId, Tick};
+
+/// How far a stream of ideas has come.
+#[derive(Clone, Debug)]
+pub(in crate::world) struct Arrivals {
+    dice: IdeaDice,
+    /// The next idea's number in its source.
+    number: u32,
+    /// When it comes, in ticks from the start.
+    at: f64,
+    met: (u32, u32),
+}
+
+impl Arrivals {
+    /// How many of the source's proposals were stopped, and how many were accepted, with money for them or not.
+    pub fn met(&self) -> (u32, u32) {
+        self.met
+    }
+
+    /// Takes in how a decision on one of them ended.
+    pub fn heard(&mut self, stopped: bool) {
+        self.met.0 += u32::from(stopped);
+        self.met.1 += u32::from(!stopped);
+    }
+}
+
+/// What is drawn for each idea of a source.
+const DRAWN: [Purpose; 6 + MAX_AXES] = {
+    let [axis_0, axis_1, axis_2, axis_3] = axes::STEP;
+    let shared = Purpose::SharedError;
+    [Purpose::Gap, Purpose::Cost, Purpose::Merit, Purpose::Risk, Purpose::Proposer, shared, axis_0, axis_1, axis_2, axis_3]
+};
+
+/// The dice of one source's ideas: ideas that follow each other share blocks of numbers.
+#[derive(Clone, Debug)]
+struct IdeaDice([Stream; DRAWN.len()]);
+
+impl IdeaDice {
+    fn of(dice: &Dice, source: Key) -> IdeaDice {
+        IdeaDice(DRAWN.map(|purpose| dice.stream(purpose, source, Key::NONE, 0)))
+    }
+
+    /// The uniform number of the source's idea `number`.
+    fn draw(&mut self, purpose: Purpose, number: u32) -> f64 {
+        let at = DRAWN.iter().position(|drawn| *drawn == purpose).expect("ideas draw for no other purpose");
+        self.0[at].seek(u64::from(number));
+        self.0[at].uniform()
+    }
+
+    /// Ticks between the source's idea `number - 1` and `number`.
+    fn gap(&mut self, scenario: &Scenario, source: &Source, number: u32) -> f64 {
+        let per_tick = source.per_day * scenario.clock.days_per_tick();
+        if per_tick <= 0.0 {
+            return f64::INFINITY;
+        }
+        -math::ln(self.draw(Purpose::Gap, number)) / per_tick
+    }
+}
+
+/// Something that a party could propose. What it is worth is hidden from the party: see [`crate::world::View::sight_of_idea`].
+#[derive(Clone, Copy, Debug)]
+pub struct Idea {
+    /// The stream that it came from.
+    pub source: SourceId,
+    pub(in crate::world) lineage: Lineage,
+    pub(in crate::world) arrival: u32,
+    pub(in crate::world) merit: f64,
+    /// Who has it.
+    pub proposer: PartyId,
+    /// What it costs.
+    pub cost: Money,
+    /// Cost over the reference cost.
+    pub size: f64,
+    /// Risk that a reader sees.
+    pub risk: f64,
+    /// Where it would move the course.
+    pub step: Point,
+    pub(in crate::world) shared_error: f64,
+    /// The share of the way to its target that the step covers, 0 to 1.
+    pub(in crate::world) pull: f64,
+}
+
+impl Idea {
+    /// The same idea made smaller: cost and course step shrink by `factor`, 0 to 1.
+    pub fn shaded(mut self, factor: f64) -> Idea {
+        self.cost = Money((self.cost.0 as f64 * factor) as u64);
+        self.size *= factor;
+        self.step.iter_mut().for_each(|axis| *axis *= factor);
+        self.pull *= factor;
+        self
+    }
+}
+
+impl World<'_> {
+    /// Sets every stream to its first idea.
+    pub(in crate::world) fn restart_arrivals(&mut self) {
+        for source in &self.scenario.sources {
+            let mut dice = IdeaDice::of(&self.dice, source.key);
+            let at = dice.gap(self.scenario, source, 0);
+            self.arrivals.push(Arrivals { dice, number: 0, at, met: (0, 0) });
+        }
+    }
+
+    /// The source's next idea if it comes in this tick.
+    pub(crate) fn next_idea(&mut self, source: SourceId) -> Option<Idea> {
+        loop {
+            let Arrivals { dice, number: next, at, .. } = &mut self.arrivals[source.idx()];
+            if *at >= f64::from(self.now.0 + 1) {
+                return None;
+            }
+            let number = *next;
+            *next += 1;
+            *at += dice.gap(self.scenario, &self.scenario.sources[source.idx()], *next);
+            if let Some(idea) = self.draw_idea(source, number) {
+                return Some(idea);
+            }
+        }
+    }
+
+    /// `None` when nobody is left to have it.
+    fn draw_idea(&mut self, id: SourceId, number: u32) -> Option<Idea> {
+        let scenario = self.scenario;
+        let World { seats, parties, teams, ideals, compass, arrivals, plot, .. } = self;
+        let source = &scenario.sources[id.idx()];
+        let mut draw = |purpose| arrivals[id.idx()].dice.draw(purpose, number);
+        let cost = Money((source.cost.drawn(|| draw(Purpose::Cost)).clamp(0.0, MOST_MONEY) * Money::MAJOR as f64) as u64);
+        let size = cost.major() / scenario.value.size_one();
+        let members = seats.n_seats(source.body);
+        let chosen = (draw(Purpose::Proposer) * f64::from(members)) as usize;
+        let bars_thieves = scenario.kinds[source.kind.idx()].admission.bars_thieves;
+        let circle = seats.members(source.body).cycle().skip(chosen).take(members as usize);
+        let proposer = { circle }.find(|party| parties.active[party.idx()] && !(bars_thieves && plot.is_exposed(*party)))?;
+        let target = match source.cell() {
+            Some(cell) => teams[cell.idx()].position,
+            None => ideals.of(proposer),
+        };
+        let reach = math::sqrt(size);
+        let pull = (reach * scenario.space.step_share.value()).min(1.0);
+        let mut step = Point::default();
+        for axis in 0..scenario.space.axes as usize {
+            let noise = match scenario.space.step_noise.0 {
+                sd if sd > 0.0 => sd * math::normal_quantile(draw(axes::STEP[axis])),
+                _ => 0.0,
+            };
+            step[axis] = pull * (target[axis] - compass.course()[axis]) + reach * noise;
+        }
+        Some(Idea {
+            source: id,
+            lineage: Lineage::of(source.key, number),
+            arrival: number,
+            merit: source.merit.drawn(|| draw(Purpose::Merit)),
+            proposer,
+            cost,
+            size,
+            risk: source.risk.drawn(|| draw(Purpose::Risk)).max(0.0),
+            step,
+            pull,
+            shared_error: match scenario.organisation.vigilance.shared_error.num {
+                0 => 0.0,
+                _ => math::normal_quantile(draw(Purpose::SharedError)),
+            },
+        })
+    }
+
+    /// An idea that its owner does not like stays where it is.
+    pub(crate) fn keep_back(&mut self, idea: &Idea) {
+        self.events.push(Event::KeptBack(idea.source));
+    }
+
+    /// An idea becomes a proposal and enters its route this morning.
+    ///
+    /// * `diverted`: part of its cost that would go where it should not.
+    /// * `adversary`: whether the adversary chose it.
+    pub(crate) fn submit(&mut self, idea: &Idea, diverted: Money, adversary: bool) -> ProposalId {
+        let scenario = self.scenario;
+        let proposal = ProposalId::at(self.proposals.count());
+        let source = &scenario.sources[idea.source.idx()];
+        let course_worth = self.compass.worth_of(&idea.step);
+        // A hollow package delivers what the rest of its money pays for. It is harmful whatever that is, by as much as it loses.
+        let hollow = if diverted > Money(0) { diverted.major() / idea.cost.major() } else { 0.0 };
+        let (merit, loss) = (idea.merit * (1.0 - hollow), scenario.value.diversion_loss.0 * hollow);
+        let worth = if diverted > Money(0) { -loss.max(f64::MIN_POSITIVE) } else { merit + course_worth };
+        let Welcome { stakes, need, doubt } = self.welcome(source, idea.cost, idea.proposer);
+        let obstructed = self.obstructs(idea.proposer);
+
+        let table = &mut self.proposals;
+        table.source.push(idea.source);
+        table.lineage.push(idea.lineage);
+        table.arrival.push(idea.arrival);
+        table.proposer.push(idea.proposer);
+        table.cost.push(idea.cost);
+        table.size.push(idea.size);
+        table.stakes.push(stakes);
+        table.need.push(need);
+        table.doubt.push(doubt);
+        table.shared_error.push(idea.shared_error);
+        table.told.push(false);
+        table.merit.push(merit);
+        table.loss.push(loss);
+        table.risk.push(idea.risk);
+        table.step.push(idea.step);
+        table.pull.push(idea.pull);
+        table.origin.push(*self.compass.course());
+        table.worth.push(worth);
+        table.submitted.push(self.now);
+        table.delivered.push(0.0);
+        table.revisions.push(0);
+        table.local.push(true);
+        table.diverted.push(diverted);
+        table.adversary.push(adversary);
+        table.obstructed.push(obstructed);
+        table.adversary_decisive.push(false);
+        table.outcome.push(None);
+        table.decided.push(Tick::NEVER);
+        table.completed.push(Tick::NEVER);
+
+        let slot = self.take_slot(proposal);
+        self.proposals.slot.push(slot);
+        self.tell_its_own(slot);
+        if let Some(cell) = source.cell() {
+            self.teams[cell.idx()].waiting += 1;
+        }
+        self.events.push(Event::Submitted(proposal));
+        self.present(proposal);
+        proposal
+    }
+
+    /// Whoever brings a proposal forward knows it, and so do the adversary's insiders if they are to support or oppose it.
+    fn tell_its_own(&mut self, slot: Slot) {
+        let at = self.standings[slot.idx()].proposal.idx();
+        self.brief(slot, self.proposals.proposer[at]);
+        if self.proposals.adversary[at] || self.proposals.obstructed[at] {
+            for p in 0..self.parties.bought.len() {
+                if self.parties.bought[p] {
+                    self.brief(slot, PartyId::at(p));
+                }
+            }
+        }
+    }
+
+    /// A party knows a proposal that is new without having to read it.
+    pub(in crate::world) fn brief(&mut self, slot: Slot, party: PartyId) {
+        let World { scenario, standings, dice, parties, proposals, .. } = self;
+        Minds { scenario, dice, parties, proposals }.read(&mut standings[slot.idx()], party);
+    }
+}

@@ -1,0 +1,66 @@
+//! What must hold after every tick, in release too.
+
+use super::World;
+use crate::world::work::cells::{MOTIVATION, Team};
+use folkmoot_base::rules::Side;
+
+/// An invariant that does not hold.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum Breach {
+    /// Money appeared or vanished.
+    #[error("the treasury does not balance")]
+    Treasury,
+    /// Staked money appeared or vanished.
+    #[error("what is staked does not add up")]
+    Stakes,
+    /// A count is larger than its electorate.
+    #[error("a stage counts more seats or more weight than it has")]
+    Electorate,
+    /// A number is not finite.
+    #[error("a position or a level of trust is not a finite number")]
+    NotFinite,
+    /// A cell's motivation left its bounds.
+    #[error("a cell's motivation is out of bounds")]
+    Motivation,
+    /// Proposals in their route and slots in use differ.
+    #[error("open proposals and undecided proposals differ")]
+    Lost,
+}
+
+impl World<'_> {
+    /// Checks conservation and bounds.
+    ///
+    /// # Errors
+    /// The first invariant that does not hold.
+    pub fn check(&self) -> Result<(), Breach> {
+        if !self.treasury.balances() {
+            return Err(Breach::Treasury);
+        }
+        if !self.stakes.balance(&self.parties.purse) {
+            return Err(Breach::Stakes);
+        }
+        let positions = [self.course(), self.purpose()].into_iter().chain(self.teams.iter().map(|team| &team.position)).flatten();
+        if !positions.chain(self.climate.trust()).all(|number| number.is_finite()) {
+            return Err(Breach::NotFinite);
+        }
+        let motivated = |team: &Team| (MOTIVATION.0..=MOTIVATION.1).contains(&team.motivation);
+        if !self.teams.iter().all(motivated) {
+            return Err(Breach::Motivation);
+        }
+        for slot in self.docket.open() {
+            let standing = &self.standings[slot.idx()];
+            // Vetoes are among the ballots against.
+            let objections = if standing.sitting.takes_vetoes { Side::default() } else { standing.sitting.objections };
+            let acted = standing.sitting.count.cast() + objections + standing.sitting.pending;
+            let entitled = standing.sitting.electorate;
+            if standing.sitting.live && (acted.seats > entitled.seats || acted.weight > entitled.weight) {
+                return Err(Breach::Electorate);
+            }
+            if self.proposals.outcome[standing.proposal.idx()].is_some() {
+                return Err(Breach::Lost);
+            }
+        }
+        let undecided = self.proposals.count() - self.docket.n_decided();
+        if undecided != self.docket.open().len() { Err(Breach::Lost) } else { Ok(()) }
+    }
+}

@@ -1,0 +1,137 @@
+//! Silent seats whose weight goes where the ballot of somebody goes whom they trust.
+//!
+//! ```text
+//!   silent -> trusted, silent too -> trusted, voted yes      all three count as yes, until one of the silent votes itself
+//! ```
+//!
+//! Who trusts whom is drawn once, with the people. Where a stage represents nobody nothing here is called.
+
+use crate::reuse::emptied_each;
+use crate::scenario::{Group, Scenario};
+use crate::world::World;
+use crate::world::attention::readers::{Act, Marks};
+use crate::world::decisions::proposal_state::Slot;
+use crate::world::decisions::stage_state::Mandate;
+use folkmoot_base::dice::{Dice, Key, Purpose, Stream};
+use folkmoot_base::rules::delegation::liquid::{self, Passing};
+use folkmoot_base::rules::{Count, Side};
+use folkmoot_base::units::PartyId;
+
+/// Whom each party trusts, by kind of decision; empty where that kind represents nobody.
+#[derive(Clone, Debug, Default)]
+pub(in crate::world) struct Delegates {
+    by_kind: Vec<Vec<Option<PartyId>>>,
+}
+
+impl Delegates {
+    /// Draws who trusts whom.
+    pub fn restart(&mut self, scenario: &Scenario, dice: &Dice) {
+        *self = Delegates { by_kind: emptied_each(&mut self.by_kind, scenario.kinds.len()) };
+        for (kind, delegates) in scenario.kinds.iter().zip(&mut self.by_kind) {
+            if kind.route.iter().all(|stage| stage.mechanism.delegation().is_none()) {
+                continue;
+            }
+            let key = Key::of(&kind.name);
+            for group in &scenario.groups {
+                let trust = group.trusts.iter().find(|trust| trust.kinds.is_empty() || trust.kinds.contains(&kind.name));
+                let trust = trust.map(|trust| (trust.share.value(), &scenario.groups[trust.to.idx()]));
+                draw(delegates, group, trust, |purpose| dice.stream(purpose, key, group.key, 0));
+            }
+        }
+    }
+}
+
+/// Appends whom each member of a group trusts.
+fn draw(delegates: &mut Vec<Option<PartyId>>, group: &Group, trust: Option<(f64, &Group)>, stream: impl Fn(Purpose) -> Stream) {
+    let Some((share, whom)) = trust else {
+        delegates.extend((0..group.count).map(|_| None));
+        return;
+    };
+    let (mut whether, mut which) = (stream(Purpose::Trusts), stream(Purpose::Trusted));
+    delegates.extend(group.parties().map(|p| {
+        let (trusts, chosen) = (whether.uniform() < share, (which.uniform() * f64::from(whom.count)) as u32);
+        let party = PartyId(whom.first.0 + chosen.min(whom.count.saturating_sub(1)));
+        (trusts && whom.count > 0 && party.idx() != p).then_some(party)
+    }));
+}
+
+impl World<'_> {
+    /// Counts again where somebody who was spoken for may have left.
+    pub(in crate::world) fn recount(&mut self) {
+        for at in 0..self.docket.open().len() {
+            let slot = self.docket.open()[at];
+            let sitting = self.sitting(slot);
+            if !sitting.live || sitting.mandates.is_empty() {
+                continue;
+            }
+            if let Some(rule) = self.stage(slot).mechanism.delegation() {
+                self.count_with_delegates(rule, slot);
+            }
+        }
+    }
+
+    /// Counts the ballots of each group by themselves.
+    pub(in crate::world) fn count_by_group(&mut self, slot: Slot) {
+        let World { standings, seats, .. } = self;
+        let standing = &mut standings[slot.idx()];
+        let Some(body) = seats.row(standing.sitting.row).body else { return };
+        let readers = &standing.readers;
+        for (run, group) in seats.runs(body).iter().zip(&mut standing.sitting.groups) {
+            (group.approvals, group.refusals) = (Side::default(), Side::default());
+            for p in run.parties() {
+                match readers.act[p] {
+                    Act::Yes => group.approvals.add(standing.sitting.weight[p]),
+                    Act::No | Act::Veto | Act::Abstain => group.refusals.add(standing.sitting.weight[p]),
+                    Act::None | Act::Judged | Act::Stands => {}
+                }
+            }
+        }
+    }
+
+    /// Counts the ballots of a stage anew, each with what it carries for those who are silent.
+    pub(in crate::world) fn count_with_delegates(&mut self, rule: Passing, slot: Slot) {
+        let kind = self.kind_of(self.standings[slot.idx()].proposal);
+        let World { standings, seats, delegates, .. } = self;
+        let standing = &mut standings[slot.idx()];
+        let Some(body) = seats.row(standing.sitting.row).body else { return };
+        let delegates = &delegates.by_kind[kind.idx()];
+        let mut mandates = std::mem::take(&mut standing.sitting.mandates);
+        mandates.clear();
+        mandates.resize(standing.readers.act.len(), Mandate::default());
+        let readers = &standing.readers;
+        let sits = |p: usize| readers.marks[p].any(Marks::SEATED);
+        let votes = |p: usize| sits(p) && readers.act[p].is_ballot();
+        // Whoever sat when the stage opened is counted, whatever an election has changed since.
+        for party in seats.chairs(body).filter(|party| sits(party.idx())) {
+            let p = party.idx();
+            let next = |at: usize| delegates[at].map(PartyId::idx).filter(|next| sits(*next));
+            let Some((voter, hops)) = liquid::follow(p, rule.hops, next, votes) else { continue };
+            mandates[p].spoken_for = hops > 0;
+            let side = &mut mandates[voter].side;
+            side.seats += 1;
+            if hops > 0 {
+                side.weight += rule.passed_on(standing.sitting.weight[p], hops);
+            }
+        }
+        let (mut count, mut own_ballots) = (Count::default(), Count::default());
+        let (mut vetoes, mut own_vetoes) = (Side::default(), Side::default());
+        for p in (0..mandates.len()).filter(|p| votes(*p)) {
+            let (side, own) = (&mut mandates[p].side, standing.sitting.weight[p]);
+            side.weight = rule.carried(own, side.weight, standing.sitting.electorate.weight);
+            let (choice, own_choice) = match readers.act[p] {
+                Act::Yes => (&mut count.yes, &mut own_ballots.yes),
+                Act::No | Act::Veto => (&mut count.no, &mut own_ballots.no),
+                Act::None | Act::Abstain | Act::Judged | Act::Stands => (&mut count.abstain, &mut own_ballots.abstain),
+            };
+            *choice = *choice + *side;
+            own_choice.add(own);
+            if readers.act[p] == Act::Veto {
+                vetoes = vetoes + *side;
+                own_vetoes.add(own);
+            }
+        }
+        (standing.sitting.count, standing.sitting.objections) = (count, vetoes);
+        standing.sitting.own_ballots = Some((own_ballots, own_vetoes));
+        standing.sitting.mandates = mandates;
+    }
+}

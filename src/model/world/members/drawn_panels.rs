@@ -1,0 +1,72 @@
+//! Panels that are drawn anew for every proposal, from those who have a seat in their body.
+//!
+//! Every member of the pool draws a number for the proposal and the stage; those with the smallest sit on the panel. So the panel
+//! of a proposal is the same under every rule, a larger panel has the smaller one in it, and another stage, or another round before
+//! a jury, draws another panel.
+
+use crate::event::Event;
+use crate::world::World;
+use crate::world::attention::readers::Marks;
+use crate::world::decisions::proposal_state::Slot;
+use crate::world::members::seats::SeatRun;
+use folkmoot_base::dice::Purpose;
+use folkmoot_base::rules::route::Stage;
+use folkmoot_base::rules::{GroupFacts, Side};
+use folkmoot_base::units::{BodyId, PartyId};
+use std::ops::Range;
+
+/// The panel that was drawn last, and the numbers that it was drawn by. Kept for their buffers.
+#[derive(Clone, Debug, Default)]
+pub(in crate::world) struct Panel {
+    /// Who was drawn, in order of their ids.
+    seats: Vec<PartyId>,
+    hat: Vec<(f64, PartyId)>,
+}
+
+impl World<'_> {
+    /// Draws the panel of a stage that opens; its electorate is counted as its members are invited. Who is recused is not drawn.
+    pub(in crate::world) fn draw_panel(&mut self, slot: Slot, stage: &Stage, seats: u32) {
+        let World { seats: chairs, standings, dice, proposals, parties, panel, events, .. } = self;
+        let standing = &mut standings[slot.idx()];
+        let (proposal, row) = (standing.proposal, chairs.row(standing.sitting.row));
+        let body = row.body.expect("a panel is drawn from a body");
+        // A route has at most 256 stages: a round after an appeal is a draw of its own.
+        let draw = u64::from(standing.sitting.stage.0) + 256 * u64::from(standing.round);
+        let subject = proposals.lineage[proposal.idx()].0.nth(draw);
+        let proposer = proposals.proposer[proposal.idx()];
+        standing.sitting.electorate = Side::default();
+        standing.sitting.groups.fill(GroupFacts::default());
+        panel.hat.clear();
+        for run in chairs.runs(body) {
+            let mut stream = dice.stream(Purpose::Panel, subject, self.scenario.groups[run.group].key, 0);
+            for k in 0..run.len {
+                let (party, number) = (PartyId(run.first.0 + k), stream.uniform());
+                if parties.active[party.idx()] && !(stage.recuses_proposer && party == proposer) {
+                    panel.hat.push((number, party));
+                }
+            }
+        }
+        panel.hat.sort_unstable_by(|a, b| a.0.total_cmp(&b.0).then(a.1.cmp(&b.1)));
+        panel.seats.clear();
+        panel.seats.extend(panel.hat.iter().take(seats as usize).map(|(_, party)| *party));
+        panel.seats.sort_unstable();
+        events.extend(panel.seats.iter().map(|party| Event::Drawn(*party, proposal)));
+    }
+
+    /// Of a run of seats only those who were chosen have a say: drawn for this proposal, or elected.
+    pub(in crate::world) fn keep_chosen(&mut self, slot: Slot, drawn: bool, (body, run): (BodyId, usize), range: Range<usize>) {
+        let World { seats, standings, panel, .. } = self;
+        let standing = &mut standings[slot.idx()];
+        let SeatRun { first, seat, .. } = seats.runs(body)[run];
+        for p in range {
+            let party = PartyId::at(p);
+            let held = seats.is_held(body, seat + party.0 - first.0);
+            if !held || drawn && panel.seats.binary_search(&party).is_err() {
+                standing.readers.marks[p].clear(Marks::MAY_ACT | Marks::SEATED);
+            } else if drawn {
+                standing.sitting.electorate.add(standing.sitting.weight[p]);
+                standing.sitting.groups[run].electorate.add(standing.sitting.weight[p]);
+            }
+        }
+    }
+}

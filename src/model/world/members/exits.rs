@@ -1,0 +1,284 @@
+//! Leaving: notice is given, taken back or runs out; leavers are paid, and their seats are empty.
+
+use crate::event::{Event, Reason};
+use crate::reuse::reusable;
+use crate::scenario::Group;
+use crate::world::World;
+use crate::world::attention::readers::Marks;
+use folkmoot_base::rules::exit::{self, Takes};
+use folkmoot_base::rules::fork::Fork;
+use folkmoot_base::units::{BodyId, Money, PartyId, Tick, Ticks};
+
+/// A notice that has not run out.
+#[derive(Clone, Copy, Debug)]
+pub(in crate::world) struct Notice {
+    /// Who gave it.
+    pub party: PartyId,
+    /// When it runs out.
+    pub leaves: Tick,
+    /// What weighed most when it was given.
+    pub reason: Reason,
+    /// Whether it can no longer be taken back, whatever the right says.
+    pub bound: bool,
+    /// Money that has been set aside for it; `None`: it is paid from what is free on the day it leaves.
+    pub set_aside: Option<Money>,
+}
+
+/// Who is on the way out.
+#[derive(Default)]
+pub(in crate::world) struct Exits {
+    notices: Vec<Notice>,
+    /// No notice runs out before this day.
+    due: Tick,
+    fork_closes: Option<Tick>,
+    n_gone: usize,
+    /// Those who are paid together, and what each gets. Kept for their buffers.
+    going: Vec<Notice>,
+    claims: Vec<Money>,
+}
+
+reusable!(Exits: notices, going, claims);
+
+impl Exits {
+    /// Notices that have not run out, in the order in which they were given.
+    pub fn notices(&self) -> &[Notice] {
+        &self.notices
+    }
+
+    /// Whether a fork is under way.
+    pub fn is_forking(&self) -> bool {
+        self.fork_closes.is_some()
+    }
+
+    /// Parties that have left.
+    pub fn n_gone(&self) -> usize {
+        self.n_gone
+    }
+
+    /// Whether a notice runs out today. They are looked at only when one may: it can have been taken back since.
+    fn is_due(&mut self, now: Tick) -> bool {
+        if self.due <= now {
+            self.due = self.notices.iter().map(|notice| notice.leaves).min().unwrap_or(Tick::NEVER);
+        }
+        self.due <= now
+    }
+}
+
+impl World<'_> {
+    /// Pays in the tranches that are due. Funders below their renewal threshold keep theirs, and so does whoever is on its way out.
+    pub(crate) fn pay_tranches(&mut self) {
+        let scenario = self.scenario;
+        // By group, the number of the instalment that is due this morning, and how many there are.
+        let instalment = |group: &Group| {
+            let (count, every) =
+                group.tranches.map_or((1, 1), |tranches| (tranches.count, tranches.every.ticks(scenario.clock).0));
+            (self.now.0.is_multiple_of(every) && self.now.0 / every < count).then_some((self.now.0 / every, count))
+        };
+        if scenario.groups.iter().all(|group| instalment(group).is_none()) {
+            return;
+        }
+        for at in 0..self.treasury.funders().len() {
+            let funder = self.treasury.funders()[at];
+            let group = &scenario.groups[self.parties.group[funder.party.idx()].idx()];
+            let Some((number, count)) = instalment(group).filter(|_| self.parties.active[funder.party.idx()]) else { continue };
+            let is_leaving = self.parties.on_notice[funder.party.idx()];
+            if number > 0 && (is_leaving || self.mood(funder.party).level() < group.renewal) {
+                self.events.push(Event::Skipped(funder.party));
+                continue;
+            }
+            let share = Money(funder.pledged.0 / u64::from(count));
+            let dust = Money(funder.pledged.0 % u64::from(count));
+            self.treasury.pay_in(at, if number == 0 { share + dust } else { share });
+        }
+    }
+
+    /// The funder's row of a party.
+    pub(in crate::world) fn funder_of(&self, party: PartyId) -> Option<usize> {
+        self.treasury.funders().binary_search_by_key(&party, |funder| funder.party).ok()
+    }
+
+    /// What a party has paid in so far.
+    fn paid_in_by(&self, party: PartyId) -> Money {
+        self.funder_of(party).map_or(Money(0), |funder| self.treasury.funders()[funder].paid_in)
+    }
+
+    /// What a funder may claim, before any shortage.
+    pub(in crate::world) fn claim(&self, funder: usize) -> Money {
+        let right = &self.scenario.organisation.exit;
+        let whole = match right.takes {
+            Takes::OwnUncommitted => self.treasury.own_uncommitted(funder),
+            Takes::ProRata => self.treasury.pro_rata(funder),
+            Takes::Deposit => self.treasury.funders()[funder].paid_in,
+            Takes::Nothing => Money(0),
+        };
+        right.after_penalty(whole)
+    }
+
+    /// The notice that a party has given.
+    pub(in crate::world) fn notice_of(&self, party: PartyId) -> Option<&Notice> {
+        self.parties.on_notice[party.idx()].then(|| self.exits.notices.iter().find(|notice| notice.party == party)).flatten()
+    }
+
+    /// A party gives notice, or takes it back.
+    pub(in crate::world) fn change_notice(&mut self, party: PartyId) {
+        let right = &self.scenario.organisation.exit;
+        if std::mem::take(&mut self.parties.on_notice[party.idx()]) {
+            self.exits.notices.retain(|notice| notice.party != party);
+            self.events.push(Event::TookBack(party));
+        } else {
+            let reason = self.mood(party).reason();
+            let alone = Some(self.now + right.notice.length).filter(|_| right.fork.is_none());
+            let leaves = alone.or(self.exits.fork_closes).unwrap_or(Tick::NEVER);
+            self.give_notice(Notice { party, leaves, reason, bound: self.exits.fork_closes.is_some(), set_aside: None });
+        }
+        self.climate.stir();
+    }
+
+    /// A party that protested gives notice that cannot be taken back, in place of any other.
+    pub(in crate::world) fn bind_to_leave(&mut self, party: PartyId, leaves: Tick) {
+        if self.parties.on_notice[party.idx()] {
+            self.exits.notices.retain(|notice| notice.party != party);
+        }
+        self.give_notice(Notice { party, leaves, reason: Reason::Estranged, bound: true, set_aside: None });
+    }
+
+    /// Takes down a notice.
+    fn give_notice(&mut self, notice: Notice) {
+        self.parties.on_notice[notice.party.idx()] = true;
+        self.exits.notices.push(notice);
+        self.exits.due = self.exits.due.min(notice.leaves);
+        self.events.push(Event::GaveNotice(notice.party, notice.reason));
+    }
+
+    /// Those whose notice has run out leave. All of one day are paid together.
+    pub(crate) fn let_go(&mut self) {
+        if !self.exits.is_due(self.now) {
+            return;
+        }
+        let now = self.now;
+        self.exits.going.clear();
+        self.exits.going.extend(self.exits.notices.iter().filter(|notice| notice.leaves <= now));
+        self.settle_claims();
+        self.exits.fork_closes = self.exits.fork_closes.filter(|closes| *closes > now);
+        self.exits.notices.retain(|notice| notice.leaves > now);
+        for at in 0..self.exits.going.len() {
+            let Notice { party, reason, set_aside, .. } = self.exits.going[at];
+            if set_aside.is_none() {
+                self.pay_out(party, self.exits.claims[at]);
+            }
+            self.leave(party, set_aside.unwrap_or(self.exits.claims[at]), reason);
+        }
+        self.close_ranks();
+    }
+
+    /// Somebody has left: votes are counted without them, and their offices go to others.
+    fn close_ranks(&mut self) {
+        self.recount();
+        self.seats.lay_out(self.scenario, &self.parties);
+        self.hand_over(self.now + Ticks(1));
+        self.climate.stir();
+    }
+
+    /// What those who go are paid from the money that is free now, one after the other; nothing to those for whom it has been set aside.
+    fn settle_claims(&mut self) {
+        self.exits.claims.clear();
+        for at in 0..self.exits.going.len() {
+            let Notice { party, set_aside, .. } = self.exits.going[at];
+            let funder = self.funder_of(party).filter(|_| set_aside.is_none());
+            let claim = funder.map_or(Money(0), |funder| self.claim(funder));
+            self.exits.claims.push(claim);
+        }
+        exit::settle(self.scenario.organisation.exit.paid, self.treasury.free(), &mut self.exits.claims);
+    }
+
+    /// Sets money aside, today, for everybody whose notice can no longer be taken back: what is carried out while they wait for it cannot
+    /// take it any more.
+    pub(in crate::world) fn set_aside(&mut self) {
+        let waits = |notice: &Notice| notice.bound && notice.set_aside.is_none();
+        self.exits.going.clear();
+        self.exits.going.extend(self.exits.notices.iter().filter(|notice| waits(notice)));
+        self.settle_claims();
+        for (notice, claim) in self.exits.notices.iter_mut().filter(|notice| waits(notice)).zip(&self.exits.claims) {
+            notice.set_aside = Some(*claim);
+        }
+        for at in 0..self.exits.going.len() {
+            self.pay_out(self.exits.going[at].party, self.exits.claims[at]);
+        }
+    }
+
+    /// Money leaves the pool for a party that goes.
+    fn pay_out(&mut self, party: PartyId, paid: Money) {
+        if let Some(funder) = self.funder_of(party) {
+            self.treasury.pay_out(funder, paid);
+        }
+    }
+
+    /// A body loses the member that wants something farthest from the course, ties to the first. Whoever is expelled is paid its
+    /// share of the free pool at once, whatever the exit right says.
+    ///
+    /// # Source
+    /// Moloch v2's guild kick: shares become loot, which has no vote and is paid out pro rata.
+    pub(in crate::world) fn expel(&mut self, body: BodyId, proposer: PartyId) {
+        let there = |party: &PartyId| self.parties.active[party.idx()] && *party != proposer;
+        let off = |party: &PartyId| self.parties.off_course[party.idx()];
+        let farthest = |one: PartyId, other: PartyId| if off(&other) > off(&one) { other } else { one };
+        let Some(party) = self.seats.members(body).filter(there).reduce(farthest) else { return };
+        let paid = self.funder_of(party).map_or(Money(0), |funder| self.treasury.pro_rata(funder));
+        self.exits.notices.retain(|notice| notice.party != party);
+        self.pay_out(party, paid);
+        self.leave(party, paid, Reason::Expelled);
+        self.close_ranks();
+    }
+
+    fn leave(&mut self, party: PartyId, paid: Money, reason: Reason) {
+        self.parties.active[party.idx()] = false;
+        self.exits.n_gone += 1;
+        self.climate.note_departure(party, self.paid_in_by(party).0 as f64 / self.treasury.paid_in().0.max(1) as f64);
+        let World { docket, standings, desk, parties, .. } = self;
+        for slot in docket.open() {
+            // Nothing more is waited for. What was said before stays said.
+            let standing = &mut standings[slot.idx()];
+            standing.readers.clear_away(desk, party, *slot);
+            let run = standing.sitting.run_of[parties.group[party.idx()].idx()];
+            standing.sitting.touched |= standing.sitting.live && standing.give_up(party.idx(), run);
+        }
+        self.hats.withdraw_everywhere(party);
+        self.parties.protests[party.idx()] = false;
+        self.events.push(Event::Left(party, reason, paid));
+    }
+
+    /// Whether anything happened since parties last thought about leaving, and they may act on it today.
+    pub(crate) fn asks_about_leaving(&mut self) -> bool {
+        let right = &self.scenario.organisation.exit;
+        let asks = !self.climate.is_calm()
+            && (right.takes_notice(self.now) || right.notice.retractable && !self.exits.notices.is_empty());
+        if asks {
+            self.climate.calm_down();
+        }
+        asks
+    }
+
+    /// Whether a party voted for something that is not decided yet.
+    pub(in crate::world) fn has_approved(&self, party: PartyId) -> bool {
+        self.docket.open().iter().any(|slot| self.standings[slot.idx()].readers.has(party, Marks::APPROVED))
+    }
+
+    /// Once more money wants to leave than it takes, all who gave notice leave together, and whoever joins them in time.
+    pub(crate) fn open_fork(&mut self) {
+        let Some(fork) = self.scenario.organisation.exit.fork.filter(|_| self.exits.fork_closes.is_none()) else { return };
+        let there = self.treasury.funders().iter().filter(|funder| self.parties.active[funder.party.idx()]);
+        let all: Money = there.map(|funder| funder.paid_in).sum();
+        let going: Money =
+            self.exits.notices.iter().filter(|notice| !notice.bound).map(|notice| self.paid_in_by(notice.party)).sum();
+        if (Fork { adjusted_supply: all.0.into(), in_escrow: going.0.into(), threshold_bps: fork.above.floor_of(10_000) })
+            .executable()
+        {
+            let closes = self.now + fork.window;
+            self.exits.fork_closes = Some(closes);
+            self.exits.due = self.exits.due.min(closes);
+            for notice in self.exits.notices.iter_mut().filter(|notice| !notice.bound) {
+                (notice.leaves, notice.bound) = (closes, true);
+            }
+        }
+    }
+}

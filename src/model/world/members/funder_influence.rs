@@ -1,0 +1,111 @@
+//! Leverage: those who lead lean towards a funder who could stop paying, or leave, and be missed.
+//!
+//! Not to renew is power without any right to leave; reserves and plurality free the organisation from it.
+//!
+#![doc = include_str!("../../odd/leverage.md")]
+
+use crate::reuse::reusable;
+use crate::scenario::{BodyKind, Tranches};
+use crate::world::{Funder, World};
+use folkmoot_base::rules::exit;
+use folkmoot_base::units::{Money, Point, Tick};
+
+/// Where the leaders' wishes are drawn to: `(1 - weight) * own + pull`.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+struct Lean {
+    /// Share of the wish that is not their own, 0 to 1.
+    weight: f64,
+    /// Sum of the funders' ideal points, each times its share.
+    pull: Point,
+}
+
+/// The hold that funders have on those who lead.
+#[derive(Default)]
+pub(in crate::world) struct Sway {
+    lean: Lean,
+    dependency: Vec<f64>,
+}
+
+reusable!(Sway: dependency);
+
+impl Sway {
+    /// A point as it looks to somebody who leans.
+    pub fn bend(&self, point: &Point) -> Point {
+        std::array::from_fn(|axis| (1.0 - self.lean.weight) * point[axis] + self.lean.pull[axis])
+    }
+}
+
+impl World<'_> {
+    /// How much would be lost if a funder left, by row of [`crate::world::Treasury::funders`], 0 to 1: on every day where somebody leans towards
+    /// funders, else on reporting dates.
+    pub fn dependency(&self) -> &[f64] {
+        &self.sway.dependency
+    }
+
+    /// Takes stock of who depends on whom this morning.
+    pub(crate) fn weigh_leverage(&mut self) {
+        let scenario = self.scenario;
+        let law = &scenario.organisation.leverage;
+        self.sway.lean = Lean::default();
+        // Who leans is moved every day; nobody else asks but metrics, at reporting dates.
+        let leans = law.deference.num > 0 && scenario.bodies.iter().any(|body| body.kind == BodyKind::TopLevelCell);
+        let reported = (self.now.0 + 1).is_multiple_of(scenario.report_every.0.max(1)) || self.now.0 + 1 >= scenario.horizon.0;
+        if !leans && !reported {
+            return;
+        }
+        let mut dependency = std::mem::take(&mut self.sway.dependency);
+        dependency.clear();
+        dependency.extend((0..self.treasury.funders().len()).map(|funder| self.promised(funder).major()));
+        let days = scenario.clock.days(self.now.since(Tick(0)));
+        let daily = (self.treasury.spent() + self.treasury.diverted()).major() / days.max(1.0);
+        let coming = self.treasury.at_hand().major() + dependency.iter().sum::<f64>();
+        let planned = coming.min(daily * law.horizon.in_days());
+        for (funder, withheld) in dependency.iter_mut().enumerate() {
+            *withheld += self.would_take(funder).major();
+            *withheld = if planned > 0.0 { (1.0 - (coming - *withheld) / planned).clamp(0.0, 1.0) } else { 0.0 };
+        }
+        self.sway.dependency = dependency;
+        if !leans {
+            return;
+        }
+        let deference = law.deference.value();
+        let total: f64 = self.sway.dependency.iter().sum::<f64>() * deference;
+        let scale = if total > 1.0 { deference / total } else { deference };
+        for (funder, dependency) in self.treasury.funders().iter().zip(&self.sway.dependency) {
+            let share = scale * dependency;
+            let ideal = self.ideals.of(funder.party);
+            self.sway.lean.weight += share;
+            self.sway.lean.pull.iter_mut().zip(ideal).for_each(|(pull, axis)| *pull += share * axis);
+        }
+    }
+
+    /// What a funder is still to pay within the planning horizon, and may keep.
+    fn promised(&self, funder: usize) -> Money {
+        let scenario = self.scenario;
+        let Funder { party, pledged, .. } = self.treasury.funders()[funder];
+        let Some(Tranches { count, every }) = scenario.groups[self.parties.group[party.idx()].idx()].tranches else {
+            return Money(0);
+        };
+        if !self.parties.active[party.idx()] {
+            return Money(0);
+        }
+        let ticks = scenario.organisation.leverage.horizon.in_days() / scenario.clock.days_per_tick();
+        let every = every.ticks(scenario.clock);
+        // This morning's has been paid.
+        let (past, by_then) = (self.now.0 / every.0.max(1), (f64::from(self.now.0) + ticks) / f64::from(every.0.max(1)));
+        let due = (by_then as u32).min(count - 1).saturating_sub(past);
+        Money(pledged.0 / u64::from(count) * u64::from(due))
+    }
+
+    /// What a funder would be paid if it left today: nothing while nobody may.
+    fn would_take(&self, funder: usize) -> Money {
+        let right = &self.scenario.organisation.exit;
+        let is_there = self.parties.active[self.treasury.funders()[funder].party.idx()];
+        if !is_there || self.now.0 < right.lock_up.0 {
+            return Money(0);
+        }
+        let mut claims = [self.claim(funder)];
+        exit::settle(right.paid, self.treasury.free(), &mut claims);
+        claims[0]
+    }
+}

@@ -1,0 +1,14 @@
+//! Members: their traits and seats, how their voting weight and satisfaction change, and when they protest or leave.
+
+pub(super) mod delegated_votes;
+pub(super) mod drawn_panels;
+pub(super) mod elections;
+pub(super) mod exits;
+pub(super) mod funder_influence;
+pub(super) mod ideal_points;
+pub(super) mod parties;
+pub(super) mod protest;
+pub(super) mod reputation;
+pub(super) mod satisfaction;
+pub(super) mod seats;
+pub(super) mod weight_snapshots;

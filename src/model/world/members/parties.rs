@@ -1,0 +1,89 @@
+//! Parties: one row per seat-holder, in group order.
+
+use crate::world::columns::columns;
+use folkmoot_base::rules::weight::Holding;
+use folkmoot_base::units::{GroupId, Money, PartyId, Weight};
+
+columns! {
+    /// One row per party, by [`folkmoot_base::units::PartyId`]. Parties of a group are consecutive.
+    Parties {
+        /// Group.
+        group: GroupId,
+        /// Squared distance of the course from its ideal point.
+        off_course: f64,
+        /// How it judges what it reads.
+        judging: Judging,
+        /// Level of `F` below which the party leaves.
+        exit_threshold: f64,
+        /// Satisfaction.
+        satisfaction: f64,
+        /// How little others trust it with money, 0 to 1: 0 until it is caught.
+        distrust: f64,
+        /// Whether the party is still there.
+        active: bool,
+        /// Whether the party does what the adversary wants.
+        bought: bool,
+        /// Whether the party sits in a top-level cell.
+        leads: bool,
+        /// Money pledged.
+        pledge: Money,
+        /// Voting tokens.
+        tokens: Weight,
+        /// Points of reputation; no rows where nobody earns any.
+        reputation: Weight,
+        /// Whether it has given notice and not taken it back.
+        on_notice: bool,
+        /// Whether the party protests.
+        protests: bool,
+        /// Money of its own that it may stake; no rows where nobody has any.
+        purse: Money,
+    }
+}
+
+impl Parties {
+    /// The insiders who are there, or all others who are.
+    pub(in crate::world) fn side(&self, insiders: bool) -> impl Iterator<Item = usize> {
+        (0..self.active.len()).filter(move |p| self.active[*p] && self.bought[*p] == insiders)
+    }
+
+    /// What a party holds that votes may be weighed by.
+    ///
+    /// * `per_hundredth`: units of weight in a hundredth of money.
+    #[inline]
+    pub(in crate::world) fn holding(&self, p: usize, per_hundredth: u64) -> Holding {
+        let contribution = Weight(self.pledge[p].0 * per_hundredth);
+        Holding { contribution, tokens: self.tokens[p], reputation: self.reputation.get(p).copied().unwrap_or_default() }
+    }
+
+    /// Money of a party's own that it may stake.
+    pub(in crate::world) fn purse_of(&self, party: PartyId) -> Money {
+        self.purse.get(party.idx()).copied().unwrap_or_default()
+    }
+
+    /// Puts money into a party's purse.
+    pub(in crate::world) fn fill_purse(&mut self, party: PartyId, amount: Money) {
+        if amount > Money(0) {
+            self.purse[party.idx()] += amount;
+        }
+    }
+
+    /// Takes money out of a party's purse, which must hold it.
+    pub(in crate::world) fn take_from_purse(&mut self, party: PartyId, amount: Money) {
+        if amount > Money(0) {
+            self.purse[party.idx()] -= amount;
+        }
+    }
+}
+
+/// How a party judges what it reads. One row, since whoever judges needs all of it.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub struct Judging {
+    /// Weight of what was read against what was expected, 0 (knows nothing) to 1 (knows all).
+    pub grasp: f64,
+    /// Standard deviation of a judgement's error, units of merit.
+    pub blur: f64,
+    /// What unfamiliarity costs a proposal in this party's eyes, units of merit.
+    pub unease: f64,
+    /// How bad a proposal must look before the party objects, units of merit.
+    pub theta: f64,
+}

@@ -1,0 +1,302 @@
+//! Who sits in which body, and what each seat weighs in each stage.
+
+use crate::reuse::{Reuse, emptied_each};
+use crate::scenario::{Group, Scenario};
+use crate::world::Parties;
+use crate::world::members::weight_snapshots::{Scales, WeightTable};
+use folkmoot_base::rules::federation::{Federation, Party};
+use folkmoot_base::rules::weight::{Basis, Totals};
+use folkmoot_base::rules::{GroupFacts, Mechanism, Side, Weighting};
+use folkmoot_base::units::{BodyId, PartyId, SourceId, StageId, Weight};
+use std::ops::Range;
+use std::sync::Arc;
+
+/// Consecutive seats of a body whose holders are consecutive parties of one group.
+#[derive(Clone, Debug)]
+pub struct SeatRun {
+    /// The group's row.
+    pub group: usize,
+    /// First party.
+    pub first: PartyId,
+    /// Number of seats.
+    pub len: u32,
+    /// Seat number of the first party.
+    pub seat: u32,
+}
+
+impl SeatRun {
+    /// The parties of the run.
+    pub fn parties(&self) -> Range<usize> {
+        self.up_to(u32::MAX)
+    }
+
+    /// Its seats, each with its party.
+    fn chairs(&self) -> impl Iterator<Item = (u32, usize)> + Clone + '_ {
+        (self.seat..).zip(self.parties())
+    }
+
+    /// The parties of the run whose seats are among the first `seats` of the body.
+    pub fn up_to(&self, seats: u32) -> Range<usize> {
+        self.first.idx()..(self.first.0 + self.len.min(seats.saturating_sub(self.seat))) as usize
+    }
+}
+
+/// A stage as it applies to the proposals of one source.
+#[derive(Clone, Debug)]
+pub struct StageRow {
+    /// The deciding body; `None` where time alone decides.
+    pub body: Option<BodyId>,
+    /// Seats of the body that take part.
+    pub seats: u32,
+    /// How they are weighed, and whether the first has the only say: rows of a body that agree in both are the same.
+    by: (Weighting, bool),
+    /// Which weights are those of their holders.
+    table: usize,
+    /// All seats with their weight.
+    pub electorate: Side,
+    /// The same, run by run.
+    pub groups: Vec<GroupFacts>,
+}
+
+/// Bodies and stages.
+#[derive(Clone, Debug, Default)]
+pub struct Seats {
+    runs: Vec<Vec<SeatRun>>,
+    base: Vec<usize>,
+    rows: Vec<StageRow>,
+    scales: Scales,
+    n_tables: usize,
+    version: u64,
+    /// By body and seat: whether it is empty; no entries where nobody is elected.
+    vacant: Vec<Vec<bool>>,
+}
+
+impl Seats {
+    /// The runs of seats of a body.
+    pub fn runs(&self, body: BodyId) -> &[SeatRun] {
+        &self.runs[body.idx()]
+    }
+
+    /// Number of seats of a body.
+    pub fn n_seats(&self, body: BodyId) -> u32 {
+        self.runs(body).iter().map(|run| run.len).sum()
+    }
+
+    /// Everybody with a chair in a body, in seat order; where seats are elected, not all of them hold theirs.
+    pub fn chairs(&self, body: BodyId) -> impl Iterator<Item = PartyId> + Clone + '_ {
+        self.runs(body).iter().flat_map(SeatRun::parties).map(PartyId::at)
+    }
+
+    /// Whether a seat is held: all are, but for elected bodies.
+    pub fn is_held(&self, body: BodyId, seat: u32) -> bool {
+        self.vacant.get(body.idx()).is_none_or(|vacant| vacant.get(seat as usize) != Some(&true))
+    }
+
+    /// The members of a body in seat order.
+    pub fn members(&self, body: BodyId) -> impl Iterator<Item = PartyId> + Clone + '_ {
+        let held = self.runs(body).iter().flat_map(SeatRun::chairs).filter(move |(seat, _)| self.is_held(body, *seat));
+        held.map(|(_, party)| PartyId::at(party))
+    }
+
+    /// Somebody holds these seats of an elected body, and nobody the others.
+    pub(in crate::world) fn fill(&mut self, body: BodyId, seats: &[usize]) {
+        let n_seats = self.n_seats(body) as usize;
+        let vacant = &mut self.vacant[body.idx()];
+        vacant.clear();
+        vacant.resize(n_seats, true);
+        seats.iter().for_each(|seat| vacant[*seat] = false);
+    }
+
+    /// Nobody holds a seat by election any more, and nothing is laid out.
+    pub(in crate::world) fn restart(&mut self, scenario: &Scenario) {
+        let n_bodies = scenario.bodies.len();
+        self.scales.forget();
+        *self = Seats {
+            runs: emptied_each(&mut self.runs, n_bodies),
+            base: self.base.emptied(),
+            // Laying out writes every field of a row.
+            rows: std::mem::take(&mut self.rows),
+            scales: std::mem::take(&mut self.scales),
+            vacant: emptied_each(&mut self.vacant, n_bodies),
+            ..Seats::default()
+        };
+    }
+
+    /// The row of a stage for a source.
+    pub fn row_of(&self, source: SourceId, stage: StageId) -> usize {
+        self.base[source.idx()] + stage.idx()
+    }
+
+    /// A row.
+    pub fn row(&self, row: usize) -> &StageRow {
+        &self.rows[row]
+    }
+
+    /// Those who hold a seat of a row, in seat order: their run, who they are, and what they weigh. Whoever takes no part weighs
+    /// nothing.
+    ///
+    /// * `active`: by party, whether it is still there.
+    pub fn holders<'a>(&'a self, row: usize, active: &'a [bool]) -> impl Iterator<Item = (usize, PartyId, Weight)> + 'a {
+        let StageRow { body, seats, table, .. } = &self.rows[row];
+        let (table, roll) = (self.scales.get(*table), Roll::of(&self.runs, &self.vacant, *body, active));
+        roll.seats().filter_map(move |(seat, run, holder)| {
+            holder.map(|party| (run, PartyId::at(party), if seat < *seats { table[party] } else { Weight(0) }))
+        })
+    }
+
+    /// What parties weigh in a row, now; `None`: where nobody is asked.
+    pub(in crate::world) fn weights(&self, row: Option<usize>) -> Arc<WeightTable> {
+        row.map_or_else(|| self.scales.nothing(), |row| Arc::clone(self.scales.get(self.rows[row].table)))
+    }
+
+    /// Changes whenever anybody's weight may have changed.
+    pub fn version(&self) -> u64 {
+        self.version
+    }
+
+    /// Number of rows.
+    pub fn n_rows(&self) -> usize {
+        self.rows.len()
+    }
+
+    /// Lays out bodies and stages for the parties that are still there.
+    pub(in crate::world) fn lay_out(&mut self, scenario: &Scenario, parties: &Parties) {
+        self.version += 1;
+        self.runs.resize_with(scenario.bodies.len(), Vec::new);
+        for (runs, body) in self.runs.iter_mut().zip(&scenario.bodies) {
+            runs.clear();
+            let mut seat = 0;
+            for group in &body.groups {
+                let Group { first, count: len, .. } = scenario.groups[group.idx()];
+                runs.push(SeatRun { group: group.idx(), first, len, seat });
+                seat += len;
+            }
+        }
+        self.base.clear();
+        self.n_tables = 0;
+        let mut used = 0;
+        for source in &scenario.sources {
+            self.base.push(used);
+            for stage in &scenario.kinds[source.kind.idx()].route {
+                self.add_row(scenario, used, stage.decider.body(source.body), &stage.mechanism, parties);
+                used += 1;
+            }
+        }
+        self.rows.truncate(used);
+    }
+
+    fn add_row(&mut self, scenario: &Scenario, at: usize, body: Option<BodyId>, mechanism: &Mechanism, parties: &Parties) {
+        let rules = body.map(|body| &scenario.bodies[body.idx()]);
+        let (federation, drawn) = rules.map_or((None, false), |body| (body.federation.as_ref(), body.drawn.is_some()));
+        let by = (mechanism.weighting(), mechanism.is_alone() && !drawn);
+        if at == self.rows.len() {
+            let (electorate, groups) = (Side::default(), Vec::new());
+            self.rows.push(StageRow { body, seats: 0, by, table: 0, electorate, groups });
+        }
+        let (done, rest) = self.rows.split_at_mut(at);
+        let row = &mut rest[0];
+        if let Some(same) = done.iter().find(|row| (row.body, row.by) == (body, by)) {
+            row.repeat(same);
+            return;
+        }
+        let roll = Roll::of(&self.runs, &self.vacant, body, &parties.active);
+        (row.body, row.by, row.table) = (body, by, self.n_tables);
+        self.n_tables += 1;
+        let table = self.scales.draft(roll.runs);
+        weigh(table, roll, by.0, (parties, scenario.per_hundredth));
+        if let Some(federation) = federation {
+            federate(table, roll, federation);
+        }
+        let total: Weight = table.all().iter().copied().sum();
+        table.all().iter_mut().for_each(|weight| *weight = by.0.capped(*weight, total));
+        row.count(roll, table);
+        self.scales.adopt(row.table, roll.seats().filter_map(|(_, _, holder)| holder), parties.group.len());
+    }
+}
+
+impl StageRow {
+    /// Counts the seats that are held.
+    fn count(&mut self, roll: Roll, table: &WeightTable) {
+        self.groups.clear();
+        self.groups.resize(roll.runs.len(), GroupFacts::default());
+        self.electorate = Side::default();
+        self.seats = 0;
+        for (seat, idx, holder) in roll.seats() {
+            let taken = self.by.1 && self.electorate.seats == 1;
+            if let Some(holder) = holder.filter(|_| !taken) {
+                let weight = table[holder];
+                self.electorate.add(weight);
+                self.groups[idx].electorate.add(weight);
+            }
+            if !taken {
+                self.seats = seat + 1;
+            }
+        }
+    }
+
+    /// Another row of the same body, weighed in the same way.
+    fn repeat(&mut self, same: &StageRow) {
+        let StageRow { body, seats, by, table, electorate, groups } = same;
+        (self.body, self.seats, self.by, self.table, self.electorate) = (*body, *seats, *by, *table, *electorate);
+        self.groups.clone_from(groups);
+    }
+}
+
+/// The seats of a body, and who holds them.
+#[derive(Clone, Copy)]
+struct Roll<'a> {
+    runs: &'a [SeatRun],
+    vacant: &'a [bool],
+    active: &'a [bool],
+}
+
+impl<'a> Roll<'a> {
+    fn of(runs: &'a [Vec<SeatRun>], vacant: &'a [Vec<bool>], body: Option<BodyId>, active: &'a [bool]) -> Roll<'a> {
+        let runs: &[SeatRun] = body.map_or(&[], |body| &runs[body.idx()]);
+        let vacant = body.and_then(|body| vacant.get(body.idx())).map_or(&[][..], Vec::as_slice);
+        Roll { runs, vacant, active }
+    }
+
+    /// Every seat: its number, its run, and the party that holds it; `None` for one that nobody holds.
+    fn seats(self) -> impl Iterator<Item = (u32, usize, Option<usize>)> + 'a {
+        let chairs = self.runs.iter().enumerate().flat_map(|(idx, run)| run.chairs().map(move |(seat, p)| (seat, idx, p)));
+        chairs.map(move |(seat, idx, p)| (seat, idx, self.holder(seat, p)))
+    }
+
+    /// The party, if it holds this seat of its.
+    fn holder(self, seat: u32, p: usize) -> Option<usize> {
+        (self.active[p] && self.vacant.get(seat as usize) != Some(&true)).then_some(p)
+    }
+
+    /// Seats of a run that are held.
+    fn held(self, run: &SeatRun) -> u32 {
+        let held = run.chairs().filter(|(seat, p)| self.holder(*seat, *p).is_some());
+        u32::try_from(held.count()).expect("seats are counted in u32")
+    }
+}
+
+/// What every seat weighs for itself; one that nobody holds weighs nothing.
+fn weigh(table: &mut WeightTable, roll: Roll, weighting: Weighting, (parties, per_hundredth): (&Parties, u64)) {
+    let mut all = Totals::default();
+    if matches!(weighting.basis, Basis::Mixed(_)) {
+        roll.seats().filter_map(|(_, _, holder)| holder).for_each(|p| all.add(&parties.holding(p, per_hundredth)));
+    }
+    let weight =
+        |holder: Option<usize>| holder.map_or(Weight(0), |p| weighting.uncapped(&parties.holding(p, per_hundredth), &all));
+    for run in roll.runs {
+        let seats = run.chairs().zip(table.of_mut(run.parties()));
+        seats.for_each(|((seat, p), own)| *own = weight(roll.holder(seat, p)));
+    }
+}
+
+/// Shares the votes out among groups.
+fn federate(table: &mut WeightTable, roll: Roll, federation: &Federation) {
+    let seats = roll.runs.iter().map(|run| roll.held(run)).sum();
+    let groups = u32::try_from(roll.runs.iter().filter(|run| roll.held(run) > 0).count()).expect("groups are few");
+    for (place, run) in roll.runs.iter().enumerate() {
+        let own = table.of_mut(run.parties());
+        let whole: Weight = own.iter().copied().sum();
+        let pot = federation.pot(Party { place, seats: roll.held(run) }, groups, seats);
+        own.iter_mut().for_each(|weight| *weight = Federation::part(pot, *weight, whole));
+    }
+}

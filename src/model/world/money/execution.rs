@@ -1,0 +1,90 @@
+//! How a proposal's life ends: it is carried out, or not; and what that does.
+//!
+#![doc = include_str!("../../odd/money.md")]
+
+use crate::event::{Event, Outcome};
+use crate::scenario::Pays;
+use crate::world::World;
+use folkmoot_base::units::ProposalId;
+
+impl World<'_> {
+    /// Carries out what was accepted today: money is committed, the course moves, work is queued. Frees the slots of all that is
+    /// decided.
+    pub(crate) fn execute(&mut self) {
+        for at in 0..self.docket.accepted().len() {
+            let proposal = self.docket.accepted()[at];
+            if self.is_void(proposal) {
+                self.events.push(Event::Voided(proposal));
+                self.decide(proposal, Outcome::Rejected);
+            } else if self.fund(proposal) {
+                let row = proposal.idx();
+                let step = self.step_now(row);
+                (self.proposals.step[row], self.proposals.origin[row]) = (step, *self.compass.course());
+                let gain = self.compass.worth_of(&step);
+                self.move_course(&step);
+                self.proposals.delivered[row] = self.proposals.merit[row] + gain;
+                self.climate.stir();
+                self.decide(proposal, Outcome::Executed);
+                if let Some(body) = self.scenario.sources[self.proposals.source[row].idx()].expels {
+                    self.expel(body, self.proposals.proposer[row]);
+                }
+            } else {
+                self.decide(proposal, Outcome::Unfunded);
+            }
+        }
+        self.clear_docket();
+    }
+
+    /// Finds the money for an accepted proposal and sets it to its use; `false` if there is none.
+    fn fund(&mut self, proposal: ProposalId) -> bool {
+        let at = proposal.idx();
+        let (cost, local) = (self.proposals.cost[at], self.proposals.local[at]);
+        let cell = match self.scenario.sources[self.proposals.source[at].idx()].pays {
+            Pays::Nothing => return true,
+            Pays::Budgets => {
+                self.fill_budgets(cost);
+                return true;
+            }
+            Pays::Work(cell) => Some(cell),
+            Pays::AtOnce => None,
+        };
+        if !self.treasury.commit(cost, cell, local) {
+            return false;
+        }
+        self.divert(proposal);
+        let honest = cost - self.proposals.diverted[at];
+        if let Some(cell) = cell {
+            let left = honest.major() / self.scenario.cells[cell.idx()].day_rate;
+            self.teams[cell.idx()].take_on(proposal, left);
+        } else {
+            self.treasury.spend(honest);
+        }
+        true
+    }
+
+    /// The proposal leaves its route for good.
+    pub(in crate::world) fn decide(&mut self, proposal: ProposalId, outcome: Outcome) {
+        let at = proposal.idx();
+        self.proposals.outcome[at] = Some(outcome);
+        self.proposals.decided[at] = self.now;
+        let source_id = self.proposals.source[at];
+        let source = &self.scenario.sources[source_id.idx()];
+        let stopped = matches!(outcome, Outcome::Rejected | Outcome::Lapsed | Outcome::Withdrawn);
+        self.arrivals[source_id.idx()].heard(stopped);
+        if stopped {
+            self.note_accusations(proposal);
+        }
+        if outcome != Outcome::Executed {
+            self.climate.forget_objections(proposal);
+        }
+        self.settle_fears(proposal, outcome == Outcome::Executed);
+        self.settle_stakes(proposal, None, !stopped);
+        if let Some(cell) = source.cell() {
+            self.teams[cell.idx()].heard(self.proposals.local[at], stopped);
+        }
+        self.release(proposal, stopped);
+        self.learn(proposal, outcome);
+        self.docket.strike(self.proposals.slot[at]);
+        self.events.push(Event::Decided(proposal, outcome));
+    }
+}

@@ -1,0 +1,5 @@
+//! Money: the treasury, the payment of accepted proposals, and what members stake on disputes.
+
+pub(super) mod execution;
+pub(super) mod stakes;
+pub(super) mod treasury;

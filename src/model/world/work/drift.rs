@@ -1,0 +1,86 @@
+//! Random walks: what the constituents need drifts, and cells drift away from it. Whoever looks at their work from outside takes them
+//! part of the way back.
+//!
+//! A walk takes one number a tick in order, so many of its steps are worked out together.
+//!
+#![doc = include_str!("../../odd/drift.md")]
+
+use crate::reuse::{Reuse, emptied_each};
+use crate::scenario::Scenario;
+use crate::world::World;
+use folkmoot_base::dice::{Dice, Key, Purpose, Stream, axes};
+use folkmoot_base::math;
+use folkmoot_base::units::{CellId, MAX_AXES, Tick};
+
+/// Steps that are worked out at a time.
+const AHEAD: usize = 64;
+
+/// One axis of a walk.
+struct RandomWalk {
+    stream: Stream,
+    steps: [f64; AHEAD],
+}
+
+impl RandomWalk {
+    /// The step of this tick, standard normal. No tick may be left out.
+    fn step(&mut self, now: Tick) -> f64 {
+        let at = now.0 as usize % AHEAD;
+        if at == 0 {
+            self.stream.fill(&mut self.steps);
+            math::wide::normal_quantile(&mut self.steps);
+        }
+        self.steps[at]
+    }
+}
+
+/// The walks of the purpose by axis, then those of each cell by axis. A walk of no size has none.
+#[derive(Default)]
+pub(in crate::world) struct Walks {
+    purpose: Vec<RandomWalk>,
+    cells: Vec<Vec<RandomWalk>>,
+}
+
+impl Walks {
+    /// Starts the walks of a replicate.
+    pub fn restart(&mut self, scenario: &Scenario, dice: &Dice) {
+        *self = Walks { purpose: self.purpose.emptied(), cells: emptied_each(&mut self.cells, scenario.cells.len()) };
+        let begun = |axes: [Purpose; MAX_AXES], key| {
+            let streams =
+                axes.into_iter().take(scenario.space.axes as usize).map(move |axis| dice.stream(axis, key, Key::NONE, 0));
+            streams.map(|stream| RandomWalk { stream, steps: [0.0; AHEAD] })
+        };
+        if scenario.space.purpose_drift.0 > 0.0 {
+            self.purpose.extend(begun(axes::PURPOSE, Key::NONE));
+        }
+        for (walks, cell) in self.cells.iter_mut().zip(&scenario.cells).filter(|(_, cell)| cell.drift > 0.0) {
+            walks.extend(begun(axes::CELL, cell.key));
+        }
+    }
+}
+
+impl World<'_> {
+    /// Somebody outside a cell had a say on its work: it comes part of the way back to the purpose, as those see it who lead.
+    ///
+    /// Oversight holds cells to the purpose, not the calendar: where nobody looks they drift as far as chance takes them.
+    pub(in crate::world) fn hold_to_purpose(&mut self, cell: CellId) {
+        let goal = self.sway.bend(self.purpose());
+        for (at, goal) in self.teams[cell.idx()].position.iter_mut().zip(goal) {
+            *at += self.scenario.cells[cell.idx()].pull_back * (goal - *at);
+        }
+    }
+
+    /// One tick of every walk.
+    pub(crate) fn drift(&mut self) {
+        let scenario = self.scenario;
+        let root = math::sqrt(scenario.clock.days_per_tick());
+        let World { walks, compass, teams, now, .. } = self;
+        for (axis, walk) in walks.purpose.iter_mut().enumerate() {
+            compass.drift(axis, scenario.space.purpose_drift.0 * root * walk.step(*now));
+        }
+        for ((team, cell), walks) in teams.iter_mut().zip(&scenario.cells).zip(&mut walks.cells) {
+            for (axis, walk) in walks.iter_mut().enumerate() {
+                team.position[axis] += cell.drift * root * walk.step(*now);
+            }
+        }
+    }
+}

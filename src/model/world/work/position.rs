@@ -1,0 +1,66 @@
+//! Course and purpose: the one moves when something is carried out, the other drifts.
+
+use crate::scenario::Scenario;
+use crate::world::{Proposals, World};
+use folkmoot_base::units::{Point, distance_squared, moved};
+
+/// Two points in issue space, and how much their distance matters.
+pub(in crate::world) struct Compass {
+    course: Point,
+    purpose: Point,
+    mean_stake: f64,
+}
+
+impl Compass {
+    /// As at the start.
+    pub fn new(scenario: &Scenario) -> Compass {
+        Compass { course: scenario.space.course, purpose: scenario.space.purpose, mean_stake: mean_stake(scenario) }
+    }
+
+    /// What the organisation is doing.
+    pub fn course(&self) -> &Point {
+        &self.course
+    }
+
+    /// What its constituents need.
+    pub fn purpose(&self) -> &Point {
+        &self.purpose
+    }
+
+    /// What a step from the present course is worth to the constituents, units of merit.
+    pub fn worth_of(&self, step: &Point) -> f64 {
+        let ahead = distance_squared(&moved(&self.course, step), &self.purpose);
+        self.mean_stake * (distance_squared(&self.course, &self.purpose) - ahead)
+    }
+
+    /// The purpose moves along an axis.
+    pub fn drift(&mut self, axis: usize, by: f64) {
+        self.purpose[axis] += by;
+    }
+}
+
+impl World<'_> {
+    /// Returns a proposal's step from the present course. It still aims at the same target, so proposals that were pending together
+    /// cannot overshoot it.
+    pub(in crate::world) fn step_now(&self, row: usize) -> Point {
+        let Proposals { step, pull, origin, .. } = &self.proposals;
+        std::array::from_fn(|axis| step[row][axis] - pull[row] * (self.compass.course[axis] - origin[row][axis]))
+    }
+
+    /// Takes a step in the space of courses.
+    pub(in crate::world) fn move_course(&mut self, step: &Point) {
+        self.compass.course = moved(&self.compass.course, step);
+        let World { parties, ideals, compass: Compass { course, .. }, .. } = self;
+        ideals.distances(0..parties.off_course.len(), course, |some, apart| parties.off_course[some].copy_from_slice(apart));
+    }
+}
+
+/// Mean care for the course among the constituents.
+fn mean_stake(scenario: &Scenario) -> f64 {
+    let (mut total, mut members) = (0.0, 0.0);
+    for group in scenario.constituents.iter().map(|id| &scenario.groups[id.idx()]) {
+        total += group.stake * f64::from(group.count);
+        members += f64::from(group.count);
+    }
+    if members > 0.0 { total / members } else { 0.0 }
+}
