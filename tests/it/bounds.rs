@@ -74,9 +74,6 @@ fn more_members_than_a_run_can_hold_are_refused_where_they_are_counted() {
         13 | count = 3000000000
            |         ^^^^^^^^^^
         hint: reduce this value and the other large values in this scenario
-    "#]is scenario
-    "#]is scenario
-    "#]is scenario
     "#]];
     for verb in ["check", "run", "trace", "metrics"] {
         refused(&place.folkmoot(&[verb, "many.toml"]), &message);
