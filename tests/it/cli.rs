@@ -221,7 +221,7 @@ fn a_folder_of_somebody_else_is_refused_even_with_force() {
                 error: expected a new or empty folder, or one with Folkmoot results, found `manifest.json` and no Folkmoot manifest
                   --> mine
                 hint: `--out DIR` writes elsewhere; nothing in this folder was changed
-            "#]        "#]        "#]],
+            "#]],
         );
     }
     assert_eq!(fs::read_dir(place.path("mine")).expect("it is there").count(), 2);
@@ -418,7 +418,8 @@ fn two_processes_never_write_into_one_folder() {
                 error: expected a folder that is not in use, found another process writing to it
                   --> output/small
                 hint: wait for it to finish, or write elsewhere with `--out DIR`
-            "#]        );
+            "#]],
+        );
     }
     first.kill().expect("it is under way");
     first.wait().expect("it has ended");

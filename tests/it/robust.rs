@@ -154,7 +154,7 @@ fn a_folder_of_somebody_else_is_left_alone() {
                 error: expected a new or empty folder, or one with Folkmoot results, found `runs.csv` and no Folkmoot manifest
                   --> mine
                 hint: `--out DIR` writes elsewhere; nothing in this folder was changed
-            "#]        "#]        "#]],
+            "#]],
         );
     }
     assert_eq!(fs::read_to_string(place.path("mine/runs.csv")).ok().as_deref(), Some("my,own\n"));
@@ -173,7 +173,8 @@ fn two_processes_share_a_sweep_only_by_parts() {
                 error: expected a folder that is not in use, found another process writing to it
                   --> out
                 hint: wait for it to finish, or write elsewhere with `--out DIR`
-            "#]        );
+            "#]],
+        );
     }
     first.kill().expect("it is under way");
     first.wait().expect("it has ended");
