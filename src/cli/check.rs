@@ -1,7 +1,7 @@
 //! `folkmoot check`: is this scenario sound, and what does it say in full?
 
-use super::figures::count;
-use super::{Failure, Output, talk};
+use super::number_format::count;
+use super::{Failure, Output, messages};
 use crate::experiment::counterfactual;
 use crate::rules::Flaw;
 use crate::scenario::{Problem, Problems, Scenario, Severity, in_bytes, json_schema};
@@ -68,17 +68,17 @@ pub struct Args {
 /// Does what the arguments say.
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let Some(path) = &args.scenario else {
-        return talk::print(&format!("{:#}\n", json_schema()));
+        return messages::print(&format!("{:#}\n", json_schema()));
     };
     if args.dead {
-        return super::dead::dead(path, &args.sets, args.json);
+        return super::inert_parameters::dead(path, &args.sets, args.json);
     }
     let (scenario, warnings, untried) = Scenario::review(path, &args.sets)?;
     // Without the rule that its question is about, it must be a scenario too.
     counterfactual(&scenario)?;
-    let words = Problems(warnings.clone()).render(talk::colour());
+    let words = Problems(warnings.clone()).render(messages::colour());
     if !args.json && !words.is_empty() {
-        talk::say_rendered(words.trim_end());
+        messages::say_rendered(words.trim_end());
     }
     let whole = || match args.resolved {
         true => scenario.resolved.clone(),

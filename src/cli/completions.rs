@@ -1,6 +1,6 @@
 //! `folkmoot completions`: prints a completion script for a shell.
 
-use super::{CommandLine, Failure, talk};
+use super::{CommandLine, Failure, messages};
 use clap::CommandFactory;
 use clap_complete::Shell;
 use std::process::ExitCode;
@@ -24,5 +24,5 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     // The generator panics when a write fails, as on a closed pipe, so it writes to memory.
     let mut script = Vec::new();
     clap_complete::generate(args.shell, &mut CommandLine::command(), "folkmoot", &mut script);
-    talk::print(&String::from_utf8_lossy(&script))
+    messages::print(&String::from_utf8_lossy(&script))
 }

@@ -1,6 +1,6 @@
 //! What is said when a verb fails: to people `error:` and `hint:`, to programs one JSON object of the same four parts.
 
-use super::{WRONG_REQUEST, talk};
+use super::{WRONG_REQUEST, messages};
 use crate::error::Error;
 use crate::experiment::origin::OriginError;
 use crate::scenario::Problems;
@@ -59,9 +59,9 @@ impl Failure {
     pub fn tell(self, json: bool) -> ExitCode {
         if json && !self.json.is_null() {
             // The exit code still tells when not even this can be written.
-            let _ = talk::print(&format!("{}\n", self.json));
+            let _ = messages::print(&format!("{}\n", self.json));
         } else {
-            talk::say_rendered(&self.text);
+            messages::say_rendered(&self.text);
         }
         ExitCode::from(self.code)
     }
@@ -119,7 +119,7 @@ impl From<OriginError> for Failure {
 
 impl From<Problems> for Failure {
     fn from(problems: Problems) -> Failure {
-        let text = problems.render(talk::colour()).trim_end().to_owned();
+        let text = problems.render(messages::colour()).trim_end().to_owned();
         Failure { code: WRONG_REQUEST, text, json: problems.json() }
     }
 }

@@ -1,6 +1,6 @@
 //! What settings do to a metric, in one sentence: which is best and how surely, and what lies at the other end.
 
-use super::figures::{full, value};
+use super::number_format::{full, value};
 use crate::export::survey::in_common;
 use crate::metrics::{Better, Unit};
 use crate::stats::{Interval, Method, Sight, Summary};

@@ -1,6 +1,6 @@
 //! The top-level help, which lists the commands by task.
 
-use super::telling::wrapped_after;
+use super::trace_text::wrapped_after;
 use clap::Command;
 
 /// Headings, each with its commands in the order of the listing.

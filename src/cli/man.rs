@@ -1,6 +1,6 @@
 //! `folkmoot man`: manual pages, generated from the help.
 
-use super::{CommandLine, Failure, talk};
+use super::{CommandLine, Failure, messages};
 use crate::folder::write_new;
 use clap::{Command, CommandFactory};
 use clap_mangen::Man;
@@ -25,11 +25,11 @@ pub struct Args {
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let mut program = CommandLine::command().disable_help_subcommand(true);
     program.build();
-    let Some(folder) = &args.out else { return talk::print(&page(&program).1) };
+    let Some(folder) = &args.out else { return messages::print(&page(&program).1) };
     for (name, text) in std::iter::once(&program).chain(program.get_subcommands()).map(page) {
         write_new(&folder.join(name), text.as_bytes())?;
     }
-    talk::say(&format!("wrote the manual pages to {}", folder.display()));
+    messages::say(&format!("wrote the manual pages to {}", folder.display()));
     Ok(ExitCode::SUCCESS)
 }
 

@@ -1,7 +1,7 @@
 //! `folkmoot merge`: the parts of a sweep, put together to the bytes of the whole.
 
-use super::conducting::FolderArgs;
-use super::{Failure, sweep, talk};
+use super::run_options::FolderArgs;
+use super::{Failure, messages, sweep};
 use crate::experiment::sweep::{Parts, SweepRequest};
 use crate::plan::{Instead, Plan};
 use std::path::PathBuf;
@@ -52,10 +52,10 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let out = args.out.as_ref().unwrap_or(first);
     parts.refuse_as_place(out)?;
     if !is_current {
-        talk::say(&format!("note: the shards are results of {}, and so is the merged folder", manifest.describe_model()));
+        messages::say(&format!("note: the shards are results of {}, and so is the merged folder", manifest.describe_model()));
     }
     if let commits @ [_, _, ..] = parts.commits().as_slice() {
-        talk::say(&format!("note: the shards have the same model version but different commits: {}", commits.join(", ")));
+        messages::say(&format!("note: the shards have the same model version but different commits: {}", commits.join(", ")));
     }
     let how = args.filling.how(parts.command(), out);
     let request = SweepRequest { plan: &plan, shard: None, parts: Some(&parts), how };

@@ -1,6 +1,6 @@
 //! `folkmoot metrics`: what is measured, from the registry, or the columns of one scenario.
 
-use super::{Failure, Output, figures};
+use super::{Failure, Output, number_format};
 use crate::folder::{direction, unit, when};
 use crate::metrics::{self, Better, Column, Columns, Unit};
 use crate::scenario::Scenario;
@@ -42,7 +42,7 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let objects = entries.iter().map(|entry| KEYS.into_iter().zip(entry.clone()).collect::<Value>());
     // Sources are for programs: a table has no room for them.
     let rows = std::iter::once(KEYS.map(str::to_owned)).chain(entries.clone()).map(|[cells @ .., _]| cells);
-    Output::of(args.json, || figures::aligned(rows), || objects.collect::<Value>()).print()
+    Output::of(args.json, || number_format::aligned(rows), || objects.collect::<Value>()).print()
 }
 
 /// What is said of a metric.

@@ -3,46 +3,46 @@
 //! Exit codes: 0 all went well, 1 it failed, 2 the request was wrong, 3 some runs failed and the rest are complete,
 //! 4 a limit of `stress --gate` is not met, 130 interrupted and can be taken up again.
 
-mod answer;
 mod brief;
 mod check;
+mod command_line;
 mod compare;
 mod completions;
-mod conducting;
-mod dead;
 mod discover;
 mod explain;
 mod failure;
-mod figures;
 mod finding;
 mod help;
-mod line;
+mod inert_parameters;
+mod key_examples;
 mod man;
 mod merge;
+mod messages;
 mod metrics;
-mod misread;
 mod new;
+mod number_format;
 mod output;
 mod plot;
-mod plots;
+mod plot_option;
 pub mod power;
 mod progress;
 mod replay;
-mod results;
+mod result_folders;
+mod rule_effect;
 mod rules;
 mod run;
+mod run_options;
 mod scenario;
 mod sensitivity;
 mod shipped;
 mod signals;
-mod specimens;
 mod stages;
 mod stress;
 mod summarize;
 mod sweep;
-mod talk;
-mod telling;
 mod trace;
+mod trace_text;
+mod usage_errors;
 mod validate;
 mod variant;
 mod verify;
@@ -156,7 +156,7 @@ pub fn main() -> ExitCode {
 /// The verb of the command line, and whether it was given `--json`, which not all of them have.
 fn read() -> Result<(Verb, bool), clap::Error> {
     let line = help::grouped(CommandLine::command()).version(version()).try_get_matches()?;
-    line.subcommand().into_iter().for_each(|(_, args)| plots::choose(args));
+    line.subcommand().into_iter().for_each(|(_, args)| plot_option::choose(args));
     let json = line.subcommand().is_some_and(|(_, args)| matches!(args.try_get_one::<bool>("json"), Ok(Some(true))));
     Ok((CommandLine::from_arg_matches(&line)?.verb, json))
 }
@@ -181,7 +181,7 @@ fn usual<A: clap::Args, O: Into<OsString>>(options: impl IntoIterator<Item = O>,
 fn misread(error: &clap::Error) -> ExitCode {
     if error.use_stderr() && error.kind() != ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand {
         let verb = std::env::args_os().nth(1).and_then(|word| word.into_string().ok()).filter(|word| !word.starts_with('-'));
-        return misread::failure(error, verb.as_deref()).tell(std::env::args_os().any(|arg| arg == "--json"));
+        return usage_errors::failure(error, verb.as_deref()).tell(std::env::args_os().any(|arg| arg == "--json"));
     }
     // A closed pipe is the reader's way of having seen enough.
     let _ = error.print();

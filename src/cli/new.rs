@@ -1,8 +1,8 @@
 //! `folkmoot new`: writes a shipped scenario or experiment, with its comments.
 
 use super::shipped::{self, FILES, Kind, SECTIONS, Shipped};
-use super::telling::wrapped_after;
-use super::{Failure, figures, talk};
+use super::trace_text::wrapped_after;
+use super::{Failure, messages, number_format};
 use crate::plan::STARTER;
 use crate::scenario::{PRESETS, Preset, nearest_or_all};
 use std::fs::{self, File};
@@ -44,12 +44,12 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
         write_new(STARTER, path)?;
         let scenario = path.with_file_name("partnership.toml");
         let (shown, scenario) = (path.display(), scenario.display());
-        talk::say(&format!("wrote {shown}; it sweeps {scenario}, which `folkmoot new partnership {scenario}` writes"));
-        talk::say(&format!("hint: `folkmoot sweep {shown} --dry-run` shows what it would run"));
+        messages::say(&format!("wrote {shown}; it sweeps {scenario}, which `folkmoot new partnership {scenario}` writes"));
+        messages::say(&format!("hint: `folkmoot sweep {shown} --dry-run` shows what it would run"));
         return Ok(ExitCode::SUCCESS);
     }
     let Some(name) = &args.preset else {
-        return talk::print(&SECTIONS.map(section).join("\n"));
+        return messages::print(&SECTIONS.map(section).join("\n"));
     };
     let Some(file) = shipped::named(name) else {
         let near = nearest_or_all(name, &FILES.iter().map(|file| file.preset.name).collect::<Vec<_>>());
@@ -63,7 +63,7 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
         write_scenario(scenario, &path).inspect_err(|_| drop(fs::remove_file(&path)))?;
     }
     let shown = path.display();
-    talk::say(&match file.kind() {
+    messages::say(&match file.kind() {
         Kind::Scenario => format!("wrote {shown}; `folkmoot run {shown}` runs it"),
         Kind::Experiment => format!("wrote {shown}; `folkmoot sweep {shown}` runs it"),
         Kind::Limits => format!("wrote {shown}; `folkmoot stress SCENARIO --gate {shown}` checks a scenario against it"),
@@ -82,11 +82,11 @@ fn write_scenario(scenario: &Shipped, experiment: &Path) -> Result<(), Failure> 
     match folkmoot_model::input::Limit::TOML.read(&path) {
         Ok(existing) if existing == scenario.text().as_bytes() => {}
         _ if path.is_file() => {
-            talk::say(&format!("warning: the experiment will use the existing {shown}, which differs from the shipped one"))
+            messages::say(&format!("warning: the experiment will use the existing {shown}, which differs from the shipped one"))
         }
         _ => {
             write_new(&scenario.text(), &path)?;
-            talk::say(&format!("wrote {shown}, the scenario of the experiment"));
+            messages::say(&format!("wrote {shown}, the scenario of the experiment"));
         }
     }
     Ok(())
@@ -98,7 +98,7 @@ fn section((folder, kind, heading): (&'static str, Kind, &str)) -> String {
     let presets: Vec<&Preset> = if folder.is_empty() { PRESETS.iter().collect() } else { shipped::in_folder(folder).collect() };
     let width = presets.iter().map(|preset| preset.name.len()).fold(19, usize::max);
     let line = |preset: &Preset| {
-        let whose = figures::behind(", after ", preset.tag("after").unwrap_or_default());
+        let whose = number_format::behind(", after ", preset.tag("after").unwrap_or_default());
         let purpose =
             if kind == Kind::Limits { "How much damage is acceptable for a given attack budget?" } else { preset.question() };
         let about = format!("{}{whose}", preset.tag("# Shows").unwrap_or(purpose));

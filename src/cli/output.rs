@@ -4,7 +4,7 @@
 //!   Output::of(args.json, || words, || object).file("table.csv", bytes).picture("stem", picture).deliver(folder, folder)
 //! ```
 
-use super::{Failure, plots, results, talk};
+use super::{Failure, messages, plot_option, result_folders};
 use crate::export::{Picture, Plots};
 use crate::folder::leave;
 use serde::Serialize;
@@ -45,10 +45,10 @@ impl<'a> Output<'a> {
 
     /// Draws the pictures, and gives all files by their names in a folder.
     pub fn draw(&mut self) -> &[(String, Vec<u8>)] {
-        let files = |(stem, picture): (String, Picture)| match plots::chosen() {
+        let files = |(stem, picture): (String, Picture)| match plot_option::chosen() {
             // An empty file removes the one from an earlier run.
             Plots::None => ["svg", "png"].map(|extension| (format!("{stem}.{extension}"), Vec::new())).to_vec(),
-            Plots::Svg | Plots::All => results::picture(&stem, picture.draw()),
+            Plots::Svg | Plots::All => result_folders::picture(&stem, picture.draw()),
         };
         self.files.extend(self.pictures.drain(..).flat_map(files));
         &self.files
@@ -57,9 +57,9 @@ impl<'a> Output<'a> {
     /// Prints the text.
     ///
     /// # Errors
-    /// As [`talk::print`].
+    /// As [`messages::print`].
     pub fn print(&self) -> Result<ExitCode, Failure> {
-        talk::print(&self.text)
+        messages::print(&self.text)
     }
 
     /// Prints the text, replaces the files in a folder of their own, and points to `entry`, where to look first.
@@ -68,8 +68,8 @@ impl<'a> Output<'a> {
     /// When nothing can be printed or the disk refuses; the old files are then still there.
     pub fn deliver(mut self, folder: &Path, entry: &Path) -> Result<ExitCode, Failure> {
         self.print()?;
-        results::say_aside(&leave(folder, self.draw(), true)?.aside);
-        talk::say(&format!("results: {}", entry.display()));
+        result_folders::say_aside(&leave(folder, self.draw(), true)?.aside);
+        messages::say(&format!("results: {}", entry.display()));
         Ok(ExitCode::SUCCESS)
     }
 }

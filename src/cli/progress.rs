@@ -1,7 +1,7 @@
 //! The progress bar: on a terminal only, with done, failed, rate and time left; and what there is to tell of failed runs.
 
-use super::line::Line;
-use super::{results, talk};
+use super::command_line::Line;
+use super::{messages, result_folders};
 use crate::experiment::Progress;
 use crate::runs::{Status, run_id};
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
@@ -36,7 +36,7 @@ impl Bar {
                 self.bar.reset_eta();
                 self.bar.set_message(self.failed.to_string());
             }
-            Progress::Aside(paths) => self.bar.suspend(|| results::say_aside(paths)),
+            Progress::Aside(paths) => self.bar.suspend(|| result_folders::say_aside(paths)),
             Progress::Without => self.bar.inc(1),
             Progress::New(run) => {
                 self.bar.inc(1);
@@ -61,15 +61,15 @@ impl Bar {
         for (point, replicate, status, note) in &self.told {
             if *status == Status::TooLarge {
                 // Again, it would be as large.
-                talk::say(&format!("warning: a design point was skipped: {note}"));
+                messages::say(&format!("warning: a design point was skipped: {note}"));
                 continue;
             }
-            talk::say(&format!("warning: replicate {replicate} {}: {note}", status.word()));
-            talk::say(&format!("  to reproduce: {}", replay(&run_id(&point_id(*point), *replicate), folder)));
+            messages::say(&format!("warning: replicate {replicate} {}: {note}", status.word()));
+            messages::say(&format!("  to reproduce: {}", replay(&run_id(&point_id(*point), *replicate), folder)));
         }
         let untold = self.failed.saturating_sub(self.told.len() as u64 + self.alike);
         if untold > 0 {
-            talk::say(&format!(
+            messages::say(&format!(
                 "warning: {untold} more runs failed; `status` in `runs.csv` shows which, and `folkmoot replay RUN_ID` reruns one"
             ));
         }

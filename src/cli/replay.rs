@@ -1,9 +1,9 @@
 //! `folkmoot replay`: one run of a result folder again, in numbers or as a story.
 
-use super::conducting::{self, STOP};
-use super::line::Line;
-use super::telling::{self, Narrow};
-use super::{Failure, Output, talk, words};
+use super::command_line::Line;
+use super::run_options::{self, STOP};
+use super::trace_text::{self, Narrow};
+use super::{Failure, Output, messages, words};
 use crate::experiment::origin::{Origin, each_line};
 use crate::experiment::verify::{Again, Agreement, Difference, RowCheck, header};
 use crate::folder::{Manifest, RUNS, SHARDS};
@@ -61,7 +61,7 @@ pub struct Args {
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let (folder, row) = find(args)?;
     let origin = Origin::of(&folder)?;
-    conducting::begin();
+    run_options::begin();
     let names = header(&origin)?;
     let mut again = Again::new(&origin, &names, &STOP);
     if !origin.same_version() {
@@ -71,7 +71,7 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
             None => return Ok(ExitCode::from(130)),
         }
         let model = origin.manifest.describe_model();
-        talk::say(&format!("note: this run is a result of {model}; the model of this build gives the same values"));
+        messages::say(&format!("note: this run is a result of {model}; the model of this build gives the same values"));
     }
     let (place, replicate) = again.place(&row).ok_or_else(|| {
         let found = format!("a row that matches no design point of the experiment (line {})", row.line);
@@ -79,7 +79,7 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     })?;
     if args.trace {
         let scenario = Scenario { name: origin.manifest.name.clone(), ..origin.plan.points[place].scenario.clone() };
-        return talk::print(&telling::story(&scenario, replicate, &args.narrow, args.json)?);
+        return messages::print(&trace_text::story(&scenario, replicate, &args.narrow, args.json)?);
     }
     let Some((made, found)) = again.make(&row) else {
         return Ok(ExitCode::from(130));

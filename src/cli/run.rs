@@ -1,8 +1,8 @@
 //! `folkmoot run`: one scenario, many replicates, a result folder and a summary in plain words.
 
-use super::conducting::{self, STOP, WorkArgs};
-use super::line::Line;
+use super::command_line::Line;
 use super::progress::Bar;
+use super::run_options::{self, STOP, WorkArgs};
 use super::scenario::{self, Edit};
 use super::{EXIT_CODES, Failure, Output, words};
 use crate::experiment::{BESIDE, Conclusion, RunRequest, conduct};
@@ -78,7 +78,7 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let file_name = args.scenario.file_name().unwrap_or_default().to_string_lossy();
     let command = line(args, &file_name, &scenario, replicates).0;
     let request = RunRequest { scenario: &scenario, replicates, how: args.running.how(&command, &out) };
-    conducting::begin();
+    run_options::begin();
     let beside = if scenario.without.is_empty() { 0 } else { replicates.min(BESIDE) };
     let mut bar = Bar::new(replicates + beside);
     let ended = conduct(&request, &STOP, &mut |progress| bar.see(progress));
@@ -89,14 +89,14 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
         Conclusion::Already(finished) => (finished, true),
         Conclusion::Stopped(runs) => {
             let but = if runs.total() == replicates { " (the runs without the rule in question are unfinished)" } else { "" };
-            let hint = conducting::way_on(args.running.filling.force);
-            return Err(conducting::interrupted(runs.total(), &format!("{replicates} runs{but}"), &out, &hint));
+            let hint = run_options::way_on(args.running.filling.force);
+            return Err(run_options::interrupted(runs.total(), &format!("{replicates} runs{but}"), &out, &hint));
         }
     };
     let again = line(args, &typed, &scenario, replicates).out(args.out.as_deref()).0;
     let in_words = || words::in_words(&finished, &scenario, &again, args.all);
     Output::of(args.json, in_words, || words::as_json(&finished, &scenario)).print()?;
-    conducting::complete(&out, already, &finished.runs, finished.undrawn)
+    run_options::complete(&out, already, &finished.runs, finished.undrawn)
 }
 
 /// The command that gives the same results: no threads, no folder, no resuming. In files the scenario goes by its bare name,

@@ -1,6 +1,6 @@
 //! Reading a scenario as the command line asks for it: edits applied, warnings told once.
 
-use super::{Failure, talk};
+use super::{Failure, messages};
 use crate::scenario::{Problem, Scenario};
 use std::path::Path;
 
@@ -36,5 +36,5 @@ pub fn load(path: &Path, edits: &[Edit]) -> Result<Scenario, Failure> {
 
 /// Prints warnings and notes to standard error.
 pub fn warn(warnings: &[Problem]) {
-    warnings.iter().for_each(|warning| talk::say_rendered(warning.render(talk::colour()).trim_end()));
+    warnings.iter().for_each(|warning| messages::say_rendered(warning.render(messages::colour()).trim_end()));
 }

@@ -1,6 +1,6 @@
 //! Turns Ctrl-C, SIGTERM and SIGHUP into a request to stop. A second signal ends the process at once.
 
-use super::talk;
+use super::messages;
 use signal_hook::consts::{SIGINT, SIGTERM};
 use signal_hook::flag;
 use std::ffi::c_int;
@@ -19,7 +19,9 @@ pub fn listen() {
             flag::register(signal, &STOP).map(drop)
         };
         if let Err(error) = stop_signals().into_iter().try_for_each(handle) {
-            talk::say(&format!("warning: an interruption will not shut down cleanly, but `--resume` will still work: {error}"));
+            messages::say(&format!(
+                "warning: an interruption will not shut down cleanly, but `--resume` will still work: {error}"
+            ));
         }
     });
 }

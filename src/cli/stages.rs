@@ -1,7 +1,7 @@
 //! What each rule did, in plain words: what stands out, and a table by kind and stage.
 
-use super::figures::{aligned, header};
-use super::telling::wrapped;
+use super::number_format::{aligned, header};
+use super::trace_text::wrapped;
 use crate::metrics::{StageCounts, StageTotals};
 use crate::rules::route::Decider;
 use crate::rules::{Asks, Mechanism, Next, Stage};

@@ -1,8 +1,8 @@
 //! `folkmoot trace`: the story of one run, of one proposal, of one party.
 
 use super::scenario::{self, Edit};
-use super::telling::{self, Narrow};
-use super::{Failure, talk};
+use super::trace_text::{self, Narrow};
+use super::{Failure, messages};
 use std::path::PathBuf;
 use std::process::ExitCode;
 
@@ -63,5 +63,5 @@ pub struct Args {
 /// What is wrong with the scenario, and names and days that it does not have.
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let scenario = scenario::load(&args.scenario, &scenario::with_seed(&args.sets, args.seed))?;
-    talk::print(&telling::story(&scenario, args.replicate, &args.narrow, args.json)?)
+    messages::print(&trace_text::story(&scenario, args.replicate, &args.narrow, args.json)?)
 }

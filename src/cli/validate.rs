@@ -1,6 +1,6 @@
 //! `folkmoot validate`: published numbers against what is answered here.
 
-use super::{Failure, Output, WRONG_REQUEST, figures};
+use super::{Failure, Output, WRONG_REQUEST, number_format};
 use crate::validate::{self, Basis, Coverage, Mismatch, Observation, Plan, VectorError};
 use folkmoot_model::input::{Limit, TooLarge};
 use serde_json::{Value, json};
@@ -77,7 +77,7 @@ fn as_text(fared: &[Coverage]) -> String {
         let [passed, failed, not_covered] = [kind.n_passed, kind.n_failed, kind.n_not_covered].map(count);
         [kind.kind.clone(), by.to_owned(), passed, failed, not_covered, note]
     });
-    let mut text = figures::aligned(std::iter::once(header).chain(rows));
+    let mut text = number_format::aligned(std::iter::once(header).chain(rows));
     for Mismatch { id, key, expected, got, source } in fared.iter().flat_map(|kind| &kind.mismatches) {
         let got = got.as_ref().map_or_else(|| "no such output".to_owned(), Value::to_string);
         text += &format!("\n{id}: {key}\n  expected  {expected}\n  got       {got}\n  source    {source}\n");

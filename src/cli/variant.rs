@@ -1,9 +1,9 @@
 //! What is compared: files, or versions of one file.
 
-use super::figures::once;
-use super::line::Line;
+use super::command_line::Line;
+use super::number_format::once;
 use super::scenario::{self, Edit};
-use super::{Failure, talk};
+use super::{Failure, messages};
 use crate::folder::Manifest;
 use crate::plan::called;
 use crate::scenario::{Parameter, Scenario};
@@ -122,7 +122,7 @@ pub fn all(files: &Files, sets: &[Edit], mut seed: Option<u64>) -> Result<Vec<Va
     for folder in files.scenarios.iter().filter(|path| path.is_dir()) {
         if let Some(manifest) = Manifest::read(folder).ok().flatten().filter(|manifest| !manifest.is_current_model()) {
             let (folder, model) = (folder.display(), manifest.describe_model());
-            talk::say(&format!(
+            messages::say(&format!(
                 "note: {folder} holds results of {model}; its scenario is simulated again with the current model"
             ));
         }

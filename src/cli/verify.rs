@@ -1,7 +1,7 @@
 //! `folkmoot verify`: whether a result folder is what its scenario gives.
 
-use super::conducting::{self, STOP};
 use super::progress::replay;
+use super::run_options::{self, STOP};
 use super::{Failure, Output, WRONG_REQUEST};
 use crate::experiment::origin::Origin;
 use crate::experiment::verify::{Difference, Files, Verification, VerifyRequest, verify};
@@ -66,10 +66,10 @@ const TOLD: usize = 5;
 /// When the folder holds no results, or the machine is at fault.
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let origin = Origin::of(&args.folder)?;
-    conducting::begin();
-    let threads = conducting::threads(args.threads);
+    run_options::begin();
+    let threads = run_options::threads(args.threads);
     let request = VerifyRequest { origin: &origin, sample: args.sample, seed: args.seed, threads };
-    let verdict = verify(&request, &STOP)?.ok_or_else(conducting::gone)?;
+    let verdict = verify(&request, &STOP)?.ok_or_else(run_options::gone)?;
     Output::of(args.json, || in_words(&origin, &verdict, args.seed), || as_json(&origin, &verdict)).print()?;
     Ok(match (verdict.files, verdict.differing.is_empty()) {
         (Files::Changed, _) => ExitCode::FAILURE,

@@ -1,9 +1,9 @@
 //! What an experiment says, in plain words or as one JSON object.
 
-use super::answer::answer;
-use super::figures::{aligned, count, full, is_percent, suffix, value};
+use super::number_format::{aligned, count, full, is_percent, suffix, value};
+use super::rule_effect::answer;
 use super::stages;
-use super::telling::wrapped;
+use super::trace_text::wrapped;
 use crate::experiment::RunResults;
 use crate::folder::Finding;
 use crate::metrics::{Column, StageTotals, Topic, Unit};

@@ -107,7 +107,9 @@ fn runs_of_a_release_are_repeated_and_resumed_only_by_its_own_model() {
             let said = exits(&place, line, 2);
             assert!(said.contains(&format!("(commit {commit}")), "{line}\n{said}");
             assert!(
-                !said.contains("--force") && !said.to_lowercase().replace("unchanged", "").contains("changed") && !said.contains('…'),
+                !said.contains("--force")
+                    && !said.to_lowercase().replace("unchanged", "").contains("changed")
+                    && !said.contains('…'),
                 "{line}\n{said}"
             );
         }

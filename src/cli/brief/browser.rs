@@ -74,7 +74,7 @@ impl Browsers {
         let timeout = variable(TIMEOUT).map_or(Ok(DEFAULT_TIMEOUT), |text| {
             let text = text.to_string_lossy();
             let wrong = |_| Failure::wrong(TIMEOUT, &format!("`{text}`"), "seconds above 0", "write a number such as `30`");
-            crate::cli::conducting::seconds(&text).map_err(wrong)
+            crate::cli::run_options::seconds(&text).map_err(wrong)
         })?;
         let chosen = variable(BROWSER);
         let programs = match &chosen {

@@ -1,9 +1,9 @@
 //! What the page says first: which rule set to choose, by what, and at what price.
 
 use super::Report;
-use super::lines::half_taken;
+use super::comparison_table::half_taken;
 use super::numbers::{money, of_hundred, rounded, span, thousands, time};
-use super::sets::theft;
+use super::rule_sets::theft;
 use crate::experiment::brief::{Brief, Row, Trials, bounds};
 use crate::stats::Paired;
 

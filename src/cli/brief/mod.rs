@@ -1,23 +1,23 @@
 //! `folkmoot brief`: one page on which funders decide between rule sets.
 
 mod browser;
+mod comparison_table;
 mod finding;
-mod hangs;
-mod lines;
 mod numbers;
 mod power;
 mod print;
 mod researchers;
-mod sets;
+mod rule_sets;
+mod sensitivity;
 mod words;
 
-use super::conducting::{self, STOP};
-use super::figures::aligned;
-use super::line::Line;
+use super::command_line::Line;
+use super::number_format::aligned;
 use super::progress::over_versions;
+use super::run_options::{self, STOP};
 use super::scenario::{self, Edit};
 use super::variant::{self, Files, Variant};
-use super::{Failure, Output, results, talk};
+use super::{Failure, Output, messages, result_folders};
 use crate::experiment::brief::{Brief, BriefRequest, brief};
 use crate::export::brief::{MOST_SETS, html};
 use crate::folder::{csv_table, refuse_results, withdraw};
@@ -139,12 +139,12 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let data = if report.researchers { researchers::data(&report) } else { Vec::new() };
     let output = Output::in_words(words::briefly(&page)).file("brief.html", html(&page).into_bytes()).file("trials.csv", data);
     let file = args.out.join("brief.html");
-    results::say_aside(&withdraw(&args.out, &print::PRINTS)?);
+    result_folders::say_aside(&withdraw(&args.out, &print::PRINTS)?);
     output.deliver(&args.out, &file)?;
     // Tables for researchers take as many sheets as they need.
     print::print(&browsers, &file, if report.researchers { usize::MAX } else { 1 + usize::from(page.power.is_some()) })?;
     if report.quick {
-        talk::say("omit --quick to see which assumptions would change the recommendation");
+        messages::say("omit --quick to see which assumptions would change the recommendation");
     }
     Ok(ExitCode::SUCCESS)
 }
@@ -153,10 +153,10 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
 fn lived(variants: &[Variant], trials: u64, screened: u64, threads: Option<NonZeroUsize>) -> Result<Brief, Failure> {
     let scenarios: Vec<_> = variants.iter().map(|variant| variant.scenario.clone()).collect();
     let numbers = variants.iter().map(Variant::numbers).collect::<Result<Vec<_>, _>>()?;
-    let (screened, threads) = (screened.min(trials), conducting::threads(threads));
+    let (screened, threads) = (screened.min(trials), run_options::threads(threads));
     let request = BriefRequest { scenarios: &scenarios, numbers: &numbers, trials, screened, threads };
-    conducting::begin();
-    over_versions(|seen| brief(&request, &STOP, seen))?.ok_or_else(conducting::gone)
+    run_options::begin();
+    over_versions(|seen| brief(&request, &STOP, seen))?.ok_or_else(run_options::gone)
 }
 
 /// Every assumption that rule sets rest on, halved and doubled for all of them, with the best choice then: `compare --assumptions`.
@@ -172,7 +172,7 @@ pub fn assumptions(
     let brief = lived(variants, trials, SCREENED, threads)?;
     let names: Vec<String> = variants.iter().map(Variant::title).collect();
     let rows = researchers::assumptions(&names, &brief.asked);
-    let output = Output::in_words(hangs::turned(&names, &brief) + &aligned(&rows));
+    let output = Output::in_words(sensitivity::turned(&names, &brief) + &aligned(&rows));
     let Some(folder) = out else { return output.print() };
     output.file("assumptions.csv", csv_table(rows)).deliver(folder, folder)
 }

@@ -2,7 +2,7 @@
 
 use super::Report;
 use super::numbers::of_hundred;
-use super::sets::pledged;
+use super::rule_sets::pledged;
 use crate::export::brief::Power;
 use crate::rules::route::Stage;
 use crate::scenario::Scenario;

@@ -4,7 +4,7 @@
 //! `brief.png` are always complete, and always show the page beside them.
 
 use super::browser::{BROWSER, Browsers, Fault};
-use crate::cli::{Failure, results, talk};
+use crate::cli::{Failure, messages, result_folders};
 use crate::error::Error;
 use crate::folder::leave;
 use std::ffi::OsString;
@@ -59,20 +59,22 @@ pub fn print(browsers: &Browsers, page: &Path, sheets: usize) -> Result<(), Fail
         if matches!(fault, Fault::Interrupted) {
             return Err(Failure::interrupted("interrupted; the page is written, but not printed"));
         } else if browsers.is_chosen || !fault.is_absence() {
-            talk::say(&format!("warning: no {what} from `{}`, which {fault}", program.display()));
+            messages::say(&format!("warning: no {what} from `{}`, which {fault}", program.display()));
         }
     }
     let Some((pdf, png)) = best else {
-        talk::say(&format!("open it in a browser, and print it from there on A4 or Letter; or set {BROWSER} to Chrome or Edge"));
+        messages::say(&format!(
+            "open it in a browser, and print it from there on A4 or Letter; or set {BROWSER} to Chrome or Edge"
+        ));
         return Ok(());
     };
     if pdf.density == DENSITIES[3] {
-        talk::say("the page takes two sheets: fewer rule sets, or shorter titles, may fit on one");
+        messages::say("the page takes two sheets: fewer rule sets, or shorter titles, may fit on one");
     }
     let also = if png.is_some() { " and .png" } else { "" };
     let files = [(PRINTS[0], pdf.bytes), (PRINTS[1], png.unwrap_or_default())];
-    results::say_aside(&leave(page.parent().expect("the page lies in a folder"), &files, true)?.aside);
-    talk::say(&format!("printed: {}{also}", page.with_file_name(PRINTS[0]).display()));
+    result_folders::say_aside(&leave(page.parent().expect("the page lies in a folder"), &files, true)?.aside);
+    messages::say(&format!("printed: {}{also}", page.with_file_name(PRINTS[0]).display()));
     Ok(())
 }
 

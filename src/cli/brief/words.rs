@@ -1,11 +1,11 @@
 //! What the page says: every sentence is made from results, with the hedge that they ask for.
 
+use super::comparison_table::lines;
 use super::finding::Finding;
-use super::hangs::{condition, decide, drawn, question, supposing_least, sure};
-use super::lines::lines;
 use super::numbers::{money, of_hundred, span, thousands, time};
 use super::power::power;
-use super::sets::side_by_side;
+use super::rule_sets::side_by_side;
+use super::sensitivity::{condition, decide, drawn, question, supposing_least, sure};
 use super::{Report, researchers};
 use crate::experiment::brief::Remedy;
 use crate::export::brief::{Episode, Handout};

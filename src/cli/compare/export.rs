@@ -2,7 +2,7 @@
 
 use super::Report;
 use crate::cli::Output;
-use crate::cli::figures::{apart, header};
+use crate::cli::number_format::{apart, header};
 use crate::experiment::compare::{Contrast, LEVEL, Pair, contrasts};
 use crate::export::{Chart, Effect, Picture};
 use crate::folder::{csv_table, stems};

@@ -5,9 +5,9 @@ mod json;
 mod verdict;
 mod words;
 
-use super::conducting::{self, STOP};
-use super::figures::once;
-use super::line::Line;
+use super::command_line::Line;
+use super::number_format::once;
+use super::run_options::{self, STOP};
 use super::scenario::{self, Edit};
 use super::variant::{self, Files, Variant};
 use super::{EXIT_CODES, Failure, Output, brief, progress};
@@ -102,7 +102,7 @@ pub struct Args {
     #[arg(long, requires = "out")]
     force: bool,
     #[command(flatten)]
-    plots: super::plots::PlotsArgs,
+    plots: super::plot_option::PlotsArgs,
     /// Print one JSON object instead of text
     #[arg(long)]
     pub json: bool,
@@ -130,7 +130,7 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
         return brief::assumptions(&variants, trials, args.threads, args.out.as_deref());
     }
     if let Some(folder) = &args.out {
-        super::results::refuse_taken(
+        super::result_folders::refuse_taken(
             folder,
             (crate::folder::CHECKPOINT, "comparison"),
             &export::TABLES,
@@ -141,10 +141,10 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let scenarios: Vec<_> = variants.iter().map(|variant| variant.scenario.clone()).collect();
     let metrics = metrics(args, &variants)?;
     let replicates = args.replicates.unwrap_or(u64::from(scenarios[0].replicates));
-    let contest = Contest { scenarios: &scenarios, metrics: &metrics, replicates, threads: conducting::threads(args.threads) };
+    let contest = Contest { scenarios: &scenarios, metrics: &metrics, replicates, threads: run_options::threads(args.threads) };
     let opened = args.out.as_ref().map(|folder| contest.checkpoint(folder, args.resume)).transpose()?;
     let (mut kept, before) = opened.map_or((None, Vec::new()), |(kept, before)| (Some(kept), before));
-    conducting::begin();
+    run_options::begin();
     let mut n = before.len() as u64;
     let bar = progress::replicates(replicates, n);
     let verdict = experiment::compare(&contest, before, &STOP, &mut |round| {
@@ -170,7 +170,7 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
 /// An interruption, and what is left.
 fn interrupted(args: &Args, n: u64, replicates: u64) -> Failure {
     if let Some(folder) = &args.out {
-        return conducting::interrupted(n, &format!("{replicates} runs of each"), folder, &conducting::way_on(args.force));
+        return run_options::interrupted(n, &format!("{replicates} runs of each"), folder, &run_options::way_on(args.force));
     }
     let hint = "with `--out DIR` finished runs are kept, and `--resume` continues from them";
     Failure::interrupted(&format!("interrupted after {n} of {replicates} runs of each; nothing is kept\nhint: {hint}"))

@@ -1,7 +1,7 @@
 //! Selects the differences that matter most, and states them in the verdict that opens the text output.
 
 use super::{Report, words};
-use crate::cli::figures::{apart, count};
+use crate::cli::number_format::{apart, count};
 use crate::experiment::compare::{Contrast, LEVEL, Pair};
 use crate::metrics::{self, Column};
 

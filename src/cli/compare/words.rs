@@ -2,8 +2,8 @@
 
 use super::variant::Variant;
 use super::{Report, verdict};
-use crate::cli::figures::{aligned, count, factor, full, p_value, value};
-use crate::cli::telling::wrapped;
+use crate::cli::number_format::{aligned, count, factor, full, p_value, value};
+use crate::cli::trace_text::wrapped;
 use crate::experiment::compare::{Change, Contrast, Pair};
 use crate::metrics::{Column, Unit};
 use crate::story::words;

@@ -1,7 +1,7 @@
 //! The tables of a search, and its picture.
 
 use super::inputs::{ends, let_in};
-use super::{Report, picture};
+use super::{Report, box_plot};
 use crate::cli::Output;
 use crate::discovery::{FinalBox, Limit};
 use crate::folder::{OF_BOXES, OF_PEELING, cell, column_names, csv_table};
@@ -19,7 +19,7 @@ pub fn attach<'r>(output: Output<'r>, report: &'r Report) -> Output<'r> {
     let boxes = csv_table(std::iter::once(column_names(OF_BOXES).collect()).chain(limits));
     let mut output = output.file(BOXES, boxes).file(PEELING, peeling(report));
     if !report.found.boxes.is_empty() {
-        output = output.picture("boxes", picture::of(report));
+        output = output.picture("boxes", box_plot::of(report));
     }
     // Without a new picture an old one would show other boxes.
     if output.draw().len() == 2 { output.file("plots/boxes.svg", Vec::new()).file("plots/boxes.png", Vec::new()) } else { output }

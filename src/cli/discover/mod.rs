@@ -1,18 +1,18 @@
 //! `folkmoot discover`: under which rules, and in which worlds, it goes wrong.
 
+mod box_plot;
 mod condition;
 mod export;
 mod inputs;
 mod json;
-mod picture;
 mod words;
 
 pub use condition::Condition;
 
-use super::figures::{full, plain};
-use super::line::Line;
-use super::results::{self, axes, usual_folder};
-use super::{Failure, Output, talk, usual};
+use super::command_line::Line;
+use super::number_format::{full, plain};
+use super::result_folders::{self, axes, usual_folder};
+use super::{Failure, Output, messages, usual};
 use crate::discovery::{CaseCount, Criterion, Discovery, Growth, Node, Patience, Search, discover, tree};
 use crate::metrics::Unit;
 use crate::scenario::{Scale, quantity};
@@ -86,7 +86,7 @@ pub struct Args {
     #[arg(long, value_name = "S", default_value_t = 1)]
     seed: u64,
     #[command(flatten)]
-    plots: super::plots::PlotsArgs,
+    plots: super::plot_option::PlotsArgs,
     /// Print one JSON object instead of text
     #[arg(long)]
     pub json: bool,
@@ -120,7 +120,7 @@ struct Report<'t> {
 
 /// Prints what [`found`] gives, and fails as that does.
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
-    talk::print(&found(args)?)
+    messages::print(&found(args)?)
 }
 
 /// Searches, leaves tables and picture in the folder, and gives what there is to tell.
@@ -128,7 +128,7 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
 /// # Errors
 /// When it is no finished sweep, the condition cannot be read, or all runs or none meet it.
 pub fn found(args: &Args) -> Result<String, Failure> {
-    let tables = results::open(&args.folder, &[])?;
+    let tables = result_folders::open(&args.folder, &[])?;
     let metrics: Vec<(&str, Option<Unit>)> = tables.metrics.iter().map(|metric| (metric.id.as_str(), metric.unit)).collect();
     let condition = Condition::parse(&args.condition, "--where", &metrics)?;
     let inputs = inputs(&tables, args)?;
@@ -158,7 +158,7 @@ pub fn found(args: &Args) -> Result<String, Failure> {
         again: command(args, &args.folder.to_string_lossy()),
     };
     let mut output = export::attach(Output::of(args.json, || words::of(&report), || json::of(&report)), &report);
-    results::write(&args.folder, output.draw(), true);
+    result_folders::write(&args.folder, output.draw(), true);
     Ok(output.text)
 }
 

@@ -1,7 +1,7 @@
 //! What was found, in plain words: the finding first.
 
 use super::{Report, inputs};
-use crate::cli::figures::{aligned, plain};
+use crate::cli::number_format::{aligned, plain};
 use crate::discovery::{FinalBox, Node, SEARCHES};
 use crate::tables::Axis;
 

@@ -1,7 +1,7 @@
 //! What the author did not set: in a few lines below the rules, or each value with its meaning and evidence.
 
 use super::text::hanging;
-use crate::cli::figures::{behind, count, once};
+use crate::cli::number_format::{behind, count, once};
 use crate::scenario::{Stipulation, Warrant};
 
 /// Defaults that have something to act on.

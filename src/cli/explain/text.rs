@@ -1,7 +1,7 @@
 //! The constitution set for a terminal, and as Markdown.
 
 use super::Explanation;
-use crate::cli::telling::wrapped_after;
+use crate::cli::trace_text::wrapped_after;
 use crate::scenario::Scenario;
 use crate::story::constitution::Chapter;
 use crate::text::{capital, visible, width};

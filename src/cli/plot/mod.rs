@@ -2,9 +2,9 @@
 
 mod survey;
 
-use super::line::Line;
-use super::results::{self, axes};
-use super::{Failure, Output, talk};
+use super::command_line::Line;
+use super::result_folders::{self, axes};
+use super::{Failure, Output, messages};
 use crate::export::Drawing;
 use crate::export::survey::Survey;
 use crate::folder::Kind;
@@ -80,10 +80,10 @@ type Side = (usize, bool);
 /// When it is no finished result folder, an axis or a metric is not there, a kind that was asked for does not fit, or the disk
 /// refuses.
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
-    let tables = results::open(&args.folder, &args.worlds)?;
+    let tables = result_folders::open(&args.folder, &args.worlds)?;
     let by = if args.by.is_empty() { tables.levers() } else { axes(&tables, "--by", &args.by)? };
     let settings = Settings::of(&tables, &by)?;
-    let metrics = results::metrics(&tables, &args.metrics)?;
+    let metrics = result_folders::metrics(&tables, &args.metrics)?;
     let survey = survey::of(&tables, &settings, (&metrics, pair(&tables, args)?), command(args, &tables))?;
     let asked = if args.kinds.is_empty() { Kind::ALL.to_vec() } else { args.kinds.clone() };
     let (mut files, mut titles, mut skipped) = (Vec::new(), Vec::new(), Vec::new());
@@ -91,7 +91,7 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
         match survey.draw(kind).transpose() {
             Some(drawn) => {
                 titles.extend(drawn.as_ref().ok().map(Drawing::title));
-                files.extend(results::picture(&format!("plots/{}", kind.word()), drawn));
+                files.extend(result_folders::picture(&format!("plots/{}", kind.word()), drawn));
             }
             None if args.kinds.is_empty() => skipped.push(kind),
             None => return Err(does_not_fit(args, &survey, kind)),
@@ -100,7 +100,7 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     if titles.is_empty() && !skipped.is_empty() {
         return Err(does_not_fit(args, &survey, Kind::Intervals));
     }
-    let is_written = results::write(&args.folder, &files, true);
+    let is_written = result_folders::write(&args.folder, &files, true);
     let object = || {
         let written = files.iter().filter(|_| is_written).map(|(name, _)| args.folder.join(name).display().to_string());
         let why = |kind: &Kind| json!({ "kind": kind.word(), "needs": kind.needs(), "found": survey.lacks(*kind) });
@@ -109,7 +109,7 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     // Pictures that could not be written say what they would have shown.
     Output::of(args.json, || if is_written { String::new() } else { titles.join("\n") + "\n" }, object).print()?;
     for kind in skipped.iter().filter(|_| !args.json) {
-        talk::say(&format!("not drawn: {}, which needs {}; found {}", kind.word(), kind.needs(), survey.lacks(*kind)));
+        messages::say(&format!("not drawn: {}, which needs {}; found {}", kind.word(), kind.needs(), survey.lacks(*kind)));
     }
     Ok(ExitCode::SUCCESS)
 }
@@ -145,7 +145,7 @@ fn pair(tables: &Tables, args: &Args) -> Result<Option<[Side; 2]>, Failure> {
 /// `ID`, `ID:up` or `ID:down`.
 fn side(tables: &Tables, text: &str) -> Result<Side, Failure> {
     let (id, way) = text.split_once(':').map_or((text, None), |(id, way)| (id, Some(way)));
-    let metric = results::metric(tables, "--front", id)?;
+    let metric = result_folders::metric(tables, "--front", id)?;
     let more = match way {
         Some("up") => Some(true),
         Some("down") => Some(false),
@@ -160,6 +160,6 @@ fn side(tables: &Tables, text: &str) -> Result<Side, Failure> {
 
 /// The line that gives the same pictures.
 fn command(args: &Args, tables: &Tables) -> String {
-    let line = Line::of("plot").words([results::usual_folder(&tables.about.name)]).list("--metric", &args.metrics);
+    let line = Line::of("plot").words([result_folders::usual_folder(&tables.about.name)]).list("--metric", &args.metrics);
     line.list("--by", &args.by).list("--worlds", &args.worlds).option("--front", &args.front).0
 }

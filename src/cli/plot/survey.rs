@@ -2,7 +2,7 @@
 
 use super::Side;
 use crate::cli::Failure;
-use crate::cli::figures::{behind, once};
+use crate::cli::number_format::{behind, once};
 use crate::export::Head;
 use crate::export::survey::{Front, Lever, Response, SAMPLED, Survey, Trend, shown_settings};
 use crate::tables::{Column, Levels, Question, Settings, Standing, Tables, answer, course, scale, standings};

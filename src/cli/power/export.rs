@@ -1,11 +1,11 @@
 //! What `--out` leaves: a picture of one body, or a folder with a table and a picture of every stage.
 
+use super::route_power::WholeWay;
 use super::sheet::Sheet;
 use super::stages::AtRest;
-use super::whole::WholeWay;
-use super::{ways, words};
-use crate::cli::figures::header;
-use crate::cli::{Failure, Output, talk};
+use super::{route_text, words};
+use crate::cli::number_format::header;
+use crate::cli::{Failure, Output, messages};
 use crate::export::{Chart, Dot, Picture};
 use crate::folder::{refuse_old, refuse_results, stems, write_new};
 use std::path::Path;
@@ -53,7 +53,7 @@ pub fn attach<'r>(
     command: &'r str,
 ) -> Result<Output<'r>, Failure> {
     refuse_results(folder)?;
-    let mut output = output.file("power.csv", table(stages)).file("whole_way.csv", ways::table(whole));
+    let mut output = output.file("power.csv", table(stages)).file("whole_way.csv", route_text::table(whole));
     let mut alike = Vec::new();
     if cfg!(feature = "plots") {
         for (stage, stem) in stages.iter().zip(stems("weight_and_power", stages.iter().map(AtRest::names))) {
@@ -70,7 +70,7 @@ pub fn attach<'r>(
     let files = output.draw();
     if !alike.is_empty() {
         alike.dedup();
-        talk::say(&format!("no plot for stages whose seats all have equal weight and power: {}", alike.join(", ")));
+        messages::say(&format!("no plot for stages whose seats all have equal weight and power: {}", alike.join(", ")));
     }
     let hint = "use `--force` to overwrite it, or `--out DIR` to write elsewhere";
     files.iter().try_for_each(|(name, _)| refuse_old(&folder.join(name), force, hint))?;

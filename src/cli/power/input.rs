@@ -2,7 +2,7 @@
 
 use super::quota::{self, Lot};
 use super::sheet::{Sheet, Unit};
-use crate::cli::{Failure, talk};
+use crate::cli::{Failure, messages};
 use crate::dice::Key;
 use crate::power::{Acts, BigUint, Body, Form, Game};
 use crate::scenario::{
@@ -163,7 +163,7 @@ fn report(problems: Vec<Problem>) -> Result<(), Failure> {
     if !errors.is_empty() {
         return Err(Problems(errors).into());
     }
-    others.iter().for_each(|problem| talk::say_rendered(problem.render(talk::colour()).trim_end()));
+    others.iter().for_each(|problem| messages::say_rendered(problem.render(messages::colour()).trim_end()));
     Ok(())
 }
 
@@ -178,7 +178,7 @@ fn in_lots(seats: Vec<(String, BigUint)>, places: u32, place: &str) -> Roll {
         let message =
             format!("the weights have too many digits for exact arithmetic: votes are {}", rounded_down(zeros, places, votes()));
         let warning = Problem::of_file(place, message).hint("accept this, or round the votes in the table yourself").warning();
-        talk::say_rendered(warning.render(talk::colour()).trim_end());
+        messages::say_rendered(warning.render(messages::colour()).trim_end());
         BigUint::from(10_u8).pow(zeros)
     });
     let lots = |votes: BigUint| u64::try_from(votes / &lot).expect("the lot is so large that the most votes fit");

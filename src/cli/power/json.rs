@@ -1,8 +1,8 @@
 //! Power for programs: numbers as floats, and as exact fractions where they were counted.
 
+use super::route_power::WholeWay;
 use super::sheet::{Group, INDICES, Sheet};
 use super::stages::AtRest;
-use super::whole::WholeWay;
 use crate::power::{Acts, BigUint, Counts, Estimate, Minimal};
 use crate::scenario::Scenario;
 use serde_json::{Value, json};

@@ -4,15 +4,15 @@ mod export;
 mod input;
 mod json;
 mod quota;
+mod route_power;
+mod route_text;
 pub mod sheet;
 pub mod stages;
-mod ways;
-mod whole;
 mod words;
 
-use super::line::Line;
+use super::command_line::Line;
 use super::scenario::{self, Edit};
-use super::{Failure, Output, talk};
+use super::{Failure, Output, messages};
 use crate::power::BigUint;
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -128,20 +128,20 @@ fn of_weights(args: &Args) -> Result<ExitCode, Failure> {
     Output::of(args.json, || words::of_sheet(&sheet, &[], &str::to_owned), || json::of_sheet(&sheet)).print()?;
     if let Some(path) = &args.out {
         export::one_picture(&sheet, path, &command)?;
-        talk::say(&format!("plot: {}", path.display()));
+        messages::say(&format!("plot: {}", path.display()));
     }
     Ok(ExitCode::SUCCESS)
 }
 
 fn of_scenario(args: &Args, path: &std::path::Path) -> Result<ExitCode, Failure> {
     let scenario = scenario::load(path, &scenario::with_seed(&args.sets, args.seed))?;
-    let (whole, stages) = (whole::of(&scenario), stages::of(&scenario));
+    let (whole, stages) = (route_power::of(&scenario), stages::of(&scenario));
     let command = command(args);
     let output = Output::of(
         args.json,
         || {
-            ways::finding(&scenario, &whole).unwrap_or_default()
-                + &words::of_scenario(&scenario, &ways::words(&scenario, &whole), &stages)
+            route_text::finding(&scenario, &whole).unwrap_or_default()
+                + &words::of_scenario(&scenario, &route_text::words(&scenario, &whole), &stages)
         },
         || json::of_scenario(&scenario, &whole, &stages),
     );

@@ -1,6 +1,6 @@
 //! One body at rest with the names of its seats: what words, JSON, tables and pictures are made from.
 
-use crate::cli::figures::plain;
+use crate::cli::number_format::plain;
 use crate::dice::{Dice, Key, Purpose};
 use crate::power::{Acts, BigUint, Body, Concentration, Estimate, Form, Fraction, Method, Minimal, Power};
 use crate::scenario::TokenAmount;

@@ -2,7 +2,7 @@
 
 use super::sheet::Sheet;
 use super::stages::AtRest;
-use crate::cli::figures::{aligned, header};
+use crate::cli::number_format::{aligned, header};
 use crate::power::BigUint;
 use crate::scenario::Scenario;
 

@@ -3,8 +3,8 @@
 mod search;
 mod words;
 
-use super::specimens::{self, Specimen};
-use super::{Failure, Output, figures};
+use super::key_examples::{self, Specimen};
+use super::{Failure, Output, number_format};
 use crate::scenario::{CATALOGUE, Term, nearest_or_all};
 use crate::story::words::joined;
 use serde::Serialize;
@@ -78,7 +78,7 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
 }
 
 fn lemmas(terms: &[&'static Term], limitation: Option<&'static str>) -> Vec<Lemma> {
-    terms.iter().map(|&term| Lemma { term, examples: specimens::of(term), limitation }).collect()
+    terms.iter().map(|&term| Lemma { term, examples: key_examples::of(term), limitation }).collect()
 }
 
 fn look_up(name: &str) -> Vec<&'static Term> {
@@ -87,9 +87,9 @@ fn look_up(name: &str) -> Vec<&'static Term> {
         return vec![term];
     }
     let found = ending_in(name);
-    match specimens::all().find(|preset| preset.name == name).and_then(|preset| preset.tag("key")) {
+    match key_examples::all().find(|preset| preset.name == name).and_then(|preset| preset.tag("key")) {
         Some(key) if found.is_empty() => {
-            ending_in(key).into_iter().filter(|term| specimens::of(term).iter().any(|used| used.scenario == name)).collect()
+            ending_in(key).into_iter().filter(|term| key_examples::of(term).iter().any(|used| used.scenario == name)).collect()
         }
         _ => found,
     }
@@ -106,14 +106,14 @@ fn ending_in(name: &str) -> Vec<&'static Term> {
 
 fn unknown(name: &str) -> Failure {
     let (terms, word) = (CATALOGUE.descendants(), name.rsplit('.').next().unwrap_or(name).to_lowercase());
-    let small = || specimens::all().filter(|preset| preset.tag("key").is_some());
+    let small = || key_examples::all().filter(|preset| preset.tag("key").is_some());
     let keys = terms.iter().map(|term| term.name.as_str()).chain(ALIASES.map(|(word, _)| word));
     let keys = keys.chain(search::everyday_words());
-    let near = nearest_or_all(&word, &figures::once(keys.chain(small().map(|preset| preset.name))));
+    let near = nearest_or_all(&word, &number_format::once(keys.chain(small().map(|preset| preset.name))));
     let texts = small().map(|preset| (preset.name, preset.text.split("\n\n").next().unwrap_or_default()));
     let texts = texts.chain(terms.iter().map(|term| (term.name.as_str(), term.meaning.as_str())));
     let mentions = texts.filter(|(_, text)| word.len() > 2 && text.to_lowercase().contains(&word));
-    let mentions = figures::once(mentions.map(|(name, _)| format!("`{name}`")).take(6));
+    let mentions = number_format::once(mentions.map(|(name, _)| format!("`{name}`")).take(6));
     let further = match mentions.is_empty() {
         true => "`folkmoot rules` lists all rules and keys".to_owned(),
         false => format!("the word appears in the description of {}", joined(&mentions, "and")),

@@ -1,7 +1,7 @@
 //! Finds scenario keys from an everyday word: through a table of synonyms, a table of what cannot be modelled, and the
 //! descriptions of the keys.
 
-use crate::cli::figures::once;
+use crate::cli::number_format::once;
 use crate::scenario::{CATALOGUE, Term};
 
 /// Everyday words, separated by commas, and the paths of the keys that model them. `STAGE` is short for any stage of a route.

@@ -3,9 +3,9 @@
 //! Sentences are broken at the margin; a line of TOML never is, so that it can be copied.
 
 use super::search::Matches;
-use crate::cli::figures::{behind, once};
-use crate::cli::specimens::{self, Specimen};
-use crate::cli::telling::{wrapped, wrapped_after};
+use crate::cli::key_examples::{self, Specimen};
+use crate::cli::number_format::{behind, once};
+use crate::cli::trace_text::{wrapped, wrapped_after};
 use crate::scenario::{CATALOGUE, MECHANISMS, PLACEHOLDERS, Term};
 
 /// Where the stages of a route stand.
@@ -92,7 +92,7 @@ fn page(alike: &[&Term]) -> String {
     if !term.details.is_empty() && term.details != term.meaning {
         text += &wrapped(&term.details, "  ");
     }
-    let used: Vec<Specimen> = alike.iter().flat_map(|term| specimens::of(term)).collect();
+    let used: Vec<Specimen> = alike.iter().flat_map(|term| key_examples::of(term)).collect();
     if let Some(line) = example(term, &used) {
         text += &format!("\n  {line}\n");
     }
@@ -145,7 +145,7 @@ fn sentences(term: &Term) -> String {
 fn summaries<'t>(terms: impl Iterator<Item = &'t Term>, is_told: impl Fn(&Term) -> bool) -> String {
     let (told, others): (Vec<&Term>, Vec<&Term>) = terms.partition(|term| is_told(term));
     let summary = |term: &&Term| {
-        let used = if term.path == STAGES { Vec::new() } else { specimens::of(term) };
+        let used = if term.path == STAGES { Vec::new() } else { key_examples::of(term) };
         let whose = once(used.iter().filter_map(|used| used.after).flat_map(|after| after.split(", "))).join(", ");
         let words: Vec<&str> = term.options.iter().filter(|_| !term.is_random()).map(|option| option.name.as_str()).collect();
         let lists = [("Options", if words.len() > 1 { words.join(", ") } else { String::new() }), ("Modelled on", whose)];

@@ -1,9 +1,9 @@
 //! Sensitivity of a finished sweep: read, told, and left in its folder.
 
-use super::{Args, json, picture, words};
-use crate::cli::line::Line;
-use crate::cli::results::{self, usual_folder};
-use crate::cli::{Failure, Output, conducting, plots, sweep, talk};
+use super::{Args, chart, json, words};
+use crate::cli::command_line::Line;
+use crate::cli::result_folders::{self, usual_folder};
+use crate::cli::{Failure, Output, messages, plot_option, run_options, sweep};
 use crate::experiment::How;
 use crate::experiment::estimates::sensitivity as table;
 use crate::experiment::sensitivity::{foresee, sensitivity};
@@ -19,9 +19,9 @@ use std::process::ExitCode;
 /// When it holds no finished sweep, or nothing can be said of it.
 pub fn of_folder(args: &Args, folder: &Path) -> Result<ExitCode, Failure> {
     let (text, is_left) = left(folder, &args.metrics, args.json, &line(args))?;
-    talk::print(&text)?;
+    messages::print(&text)?;
     if is_left {
-        talk::say(&format!("results: {}", folder.join(SENSITIVITY).display()));
+        messages::say(&format!("results: {}", folder.join(SENSITIVITY).display()));
     }
     Ok(ExitCode::SUCCESS)
 }
@@ -37,16 +37,16 @@ pub fn told(folder: &Path) -> Result<String, Failure> {
 /// Answers, and leaves table and picture in the folder, each replaced whole, if it takes them; gives whether it did.
 fn left(folder: &Path, asked: &[String], json: bool, again: &str) -> Result<(String, bool), Failure> {
     let answer = sensitivity(folder, asked)?;
-    results::warn_of_changed(folder, &answer.swept.tables);
+    result_folders::warn_of_changed(folder, &answer.swept.tables);
     // The picture does not say where the folder lies: the same bytes everywhere.
     let usual = usual_folder(&answer.swept.manifest.name);
     let canonical = format!("{}; {}", answer.swept.manifest.command, plain(Path::new(&usual), asked).0);
     let mut output = Output::of(json, || words::in_words(&answer, again), || json::object(&answer))
         .file(SENSITIVITY, table(&answer))
-        .picture("sensitivity", picture::of(&answer, &canonical));
-    let is_left = results::left(folder, output.draw(), true).is_some();
+        .picture("sensitivity", chart::of(&answer, &canonical));
+    let is_left = result_folders::left(folder, output.draw(), true).is_some();
     for (metric, why) in &answer.left_out {
-        talk::say(&format!("warning: {metric} is omitted: {why}"));
+        messages::say(&format!("warning: {metric} is omitted: {why}"));
     }
     Ok((output.text, is_left))
 }
@@ -62,8 +62,8 @@ pub fn of_experiment(args: &Args) -> Result<ExitCode, Failure> {
     let out = args.out.clone().unwrap_or_else(|| Path::new("output").join(&plan.name));
     let file = args.target.file_name().unwrap_or_default().to_string_lossy();
     let command = sweep::line(&file, args.seed, args.replicates).0;
-    let (threads, mode) = (conducting::threads(args.threads), if args.force { Mode::Force } else { Mode::Resume });
-    let how = How { threads, mode, plots: plots::chosen(), ..How::plainly(&command, &out) };
+    let (threads, mode) = (run_options::threads(args.threads), if args.force { Mode::Force } else { Mode::Resume });
+    let how = How { threads, mode, plots: plot_option::chosen(), ..How::plainly(&command, &out) };
     let request = SweepRequest { plan: &plan, shard: None, parts: None, how };
     let hint = if args.force { "run the same command without `--force` to continue" } else { "run the same command to continue" };
     let (finished, _) = sweep::to_end(&request, hint)?;

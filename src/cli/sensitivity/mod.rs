@@ -1,8 +1,8 @@
 //! `folkmoot sensitivity`: what outcomes depend on.
 
+mod chart;
 mod folder;
 mod json;
-mod picture;
 mod rules;
 mod tornado;
 mod words;
@@ -118,7 +118,7 @@ pub struct Args {
     #[arg(long = "set", value_name = "PATH=VALUE", value_parser = scenario::edit)]
     sets: Vec<Edit>,
     #[command(flatten)]
-    plots: super::plots::PlotsArgs,
+    plots: super::plot_option::PlotsArgs,
     /// Print one JSON object instead of text
     #[arg(long)]
     pub json: bool,

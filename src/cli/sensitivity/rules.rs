@@ -2,12 +2,12 @@
 
 use super::Args;
 use super::tornado::{REPLICATES, line, metrics, refuse_strangers};
-use crate::cli::figures::{aligned, apart, count, once, suffix, value};
-use crate::cli::line::Line;
+use crate::cli::command_line::Line;
+use crate::cli::number_format::{aligned, apart, count, once, suffix, value};
 use crate::cli::progress::over_versions;
-use crate::cli::telling::{wrapped, wrapped_after};
+use crate::cli::trace_text::{wrapped, wrapped_after};
 use crate::cli::words::in_json;
-use crate::cli::{Failure, Output, conducting, scenario};
+use crate::cli::{Failure, Output, run_options, scenario};
 use crate::experiment::estimates;
 use crate::experiment::reform::{FINAL_FACTOR, Reform, ReformRequest, Reforms, RuleEffect, reforms};
 use crate::folder::SENSITIVITY;
@@ -59,10 +59,10 @@ pub fn of_rules(args: &Args) -> Result<ExitCode, Failure> {
     }
     let out = args.out.clone().unwrap_or_else(|| Path::new("output").join(format!("{}-rules", scenario.name)));
     refuse_strangers(&out)?;
-    let (replicates, threads) = (args.replicates.unwrap_or(REPLICATES), conducting::threads(args.threads));
+    let (replicates, threads) = (args.replicates.unwrap_or(REPLICATES), run_options::threads(args.threads));
     let request = ReformRequest { scenario: &scenario, metrics: &metrics, replicates, threads };
-    conducting::begin();
-    let found = over_versions(|seen| reforms(&request, &conducting::STOP, seen))?.ok_or_else(conducting::gone)?;
+    run_options::begin();
+    let found = over_versions(|seen| reforms(&request, &run_options::STOP, seen))?.ok_or_else(run_options::gone)?;
     let object = || {
         let (seed, text) = (in_json(scenario.seed), advice(&request, &found));
         ReformJson {

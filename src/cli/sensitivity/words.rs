@@ -1,7 +1,7 @@
 //! What outcomes depend on, in plain words: the answer first, then a table for each outcome.
 
-use crate::cli::figures::{aligned, apart, behind, once, value};
 use crate::cli::finding::missing;
+use crate::cli::number_format::{aligned, apart, behind, once, value};
 use crate::experiment::sensitivity::{Dependence, Sensitivity};
 use crate::metrics::Unit;
 use crate::plan::Way;

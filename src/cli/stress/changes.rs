@@ -2,8 +2,8 @@
 
 use super::Case;
 use super::words::{digits, how, paragraph, percent, verb, with_interval};
-use crate::cli::figures::{aligned, header};
-use crate::cli::line::Line;
+use crate::cli::command_line::Line;
+use crate::cli::number_format::{aligned, header};
 use crate::story::words::joined;
 use crate::stress::{Attack, Holes, Mean, Remedies, Remedy};
 use crate::text::capital;

@@ -1,16 +1,16 @@
 //! `folkmoot stress`: how a rule set falls, at what price, and which change helps most.
 
 mod changes;
+mod charts;
 mod gate;
-mod pictures;
 mod tables;
 mod words;
 
-use super::conducting::{self, STOP};
-use super::line::Line;
+use super::command_line::Line;
+use super::run_options::{self, STOP};
 use super::scenario::{self, Edit};
 use super::words::{in_json, with};
-use super::{Failure, Output, progress, results, talk};
+use super::{Failure, Output, messages, progress, result_folders};
 use crate::attack::MOVES;
 use crate::folder::{Checkpoint, Subject};
 use crate::runs::{MODEL_VERSION, sha256};
@@ -105,7 +105,7 @@ pub struct Args {
     #[arg(long)]
     force: bool,
     #[command(flatten)]
-    plots: super::plots::PlotsArgs,
+    plots: super::plot_option::PlotsArgs,
     /// Print one JSON object instead of text
     #[arg(long)]
     json: bool,
@@ -137,28 +137,30 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
         None => terms.check(scenario)?,
     }
     let name = format!("{}-{}", scenario.name, if gate.is_some() { "gate" } else { "stress" });
-    let folder = &args.out.clone().unwrap_or_else(|| results::usual_folder(&name).into());
-    results::refuse_taken(folder, (JOURNAL, "search"), &[tables::ATTACKS], args.force, args.resume)?;
+    let folder = &args.out.clone().unwrap_or_else(|| result_folders::usual_folder(&name).into());
+    result_folders::refuse_taken(folder, (JOURNAL, "search"), &[tables::ATTACKS], args.force, args.resume)?;
     let head =
         sha256(json!([crate::scenario::identifying_text(&scenario.resolved), terms, gate, MODEL_VERSION]).to_string().as_bytes());
     let (mut journal, earlier) =
         Checkpoint::open(folder, &Subject { file: JOURNAL, noun: "search", head }, args.resume, |_, _| true)?;
 
-    conducting::begin();
+    run_options::begin();
     let changes = if args.no_changes { 0 } else { 4 * runs + 100 * terms.replicates };
     let bar = progress::about(gate.as_ref().map_or(runs + changes, |gate| runs * gate.limits.len() as u64));
     let progress = |runs: u64| bar.set_position(runs);
-    let mut lab = Lab::new(scenario, conducting::threads(args.threads), &STOP, &progress)?.with_journal(&mut journal, earlier);
+    let mut lab = Lab::new(scenario, run_options::threads(args.threads), &STOP, &progress)?.with_journal(&mut journal, earlier);
     let command = &line(args, args.scenario.file_name().unwrap_or_default().as_ref(), scenario, terms).0;
     let case = Case { args, scenario, terms, folder, command };
     let answer = match &gate {
         Some(gate) => case.check(&mut lab, gate),
         // A reader that has gone away is told of with the rest.
-        None => case.search(&mut lab, &|text| _ = bar.suspend(|| talk::print(text))).map(|output| (output, ExitCode::SUCCESS)),
+        None => {
+            case.search(&mut lab, &|text| _ = bar.suspend(|| messages::print(text))).map(|output| (output, ExitCode::SUCCESS))
+        }
     };
     bar.finish_and_clear();
     let (output, code) = answer.map_err(|halt| match halt {
-        Halt::Interruption => conducting::interrupted(lab.n_runs(), "its runs", folder, &conducting::way_on(args.force)),
+        Halt::Interruption => run_options::interrupted(lab.n_runs(), "its runs", folder, &run_options::way_on(args.force)),
         Halt::Fault(error) => error.into(),
     })?;
     tables::without_older(output, folder).deliver(folder, folder)?;

@@ -3,8 +3,8 @@
 use super::changes::{lettered, name};
 use super::words::how;
 use crate::cli::Output;
-use crate::cli::figures::header;
-use crate::cli::line::Line;
+use crate::cli::command_line::Line;
+use crate::cli::number_format::header;
 use crate::folder::csv_table;
 use crate::stress::{Attack, Holes, Mean, Remedies, Remedy};
 use std::path::Path;

@@ -1,9 +1,9 @@
 //! How an organisation falls, and what the search cannot say, in words.
 
 use super::Case;
-use crate::cli::figures::{aligned, header};
-use crate::cli::line::Line;
-use crate::cli::telling::wrapped_after;
+use crate::cli::command_line::Line;
+use crate::cli::number_format::{aligned, header};
+use crate::cli::trace_text::wrapped_after;
 use crate::scenario::thousands_apart;
 use crate::story::words::{list, money};
 use crate::stress::{Attack, Coalition, Goal, Holes, Mean, StageBound, two_digits};

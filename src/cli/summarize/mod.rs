@@ -3,8 +3,8 @@
 mod json;
 mod words;
 
-use super::results::{self, axes};
-use super::{Failure, Output, talk};
+use super::result_folders::{self, axes};
+use super::{Failure, Output, messages};
 use crate::export::answers;
 use crate::folder::{CONTRASTS, SETTINGS, SUMMARY};
 use crate::scenario::{Scale, quantity};
@@ -98,7 +98,7 @@ struct Report<'t> {
 
 /// Prints what [`summed`] gives, and fails as that does.
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
-    talk::print(&summed(args)?)
+    messages::print(&summed(args)?)
 }
 
 /// Sums them up, leaves tables in the folder, and gives what there is to tell.
@@ -107,7 +107,7 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
 /// When it is no finished result folder, or an axis or a metric is not there.
 pub fn summed(args: &Args) -> Result<String, Failure> {
     let zone = zone(&args.zone)?;
-    let tables = results::open(&args.folder, &args.worlds)?;
+    let tables = result_folders::open(&args.folder, &args.worlds)?;
     let by = if args.by.is_empty() { tables.levers() } else { axes(&tables, "--by", &args.by)? };
     let settings = Settings::of(&tables, &by)?;
     let chosen = match args.baseline.as_slice() {
@@ -115,7 +115,7 @@ pub fn summed(args: &Args) -> Result<String, Failure> {
         parts => Some(baseline(&tables, &settings, parts)?),
     };
     let baseline = chosen.unwrap_or(0);
-    let told = results::metrics(&tables, &args.metrics)?;
+    let told = result_folders::metrics(&tables, &args.metrics)?;
     let question = Question { baseline, zone };
     let writes = !by.is_empty() && (args.force || [SETTINGS, CONTRASTS].iter().any(|name| !args.folder.join(name).exists()));
     let answered = if writes {
@@ -133,13 +133,13 @@ pub fn summed(args: &Args) -> Result<String, Failure> {
             (SETTINGS, answers::settings(&tables, &settings, &answered)),
             (CONTRASTS, answers::contrasts(&tables, &settings, &answered, baseline)),
         ];
-        results::write(&args.folder, &files, args.force);
+        result_folders::write(&args.folder, &files, args.force);
     }
     if !args.folder.join(SUMMARY).exists() {
         let points = Settings::of(&tables, &(0..tables.axes.len()).collect::<Vec<usize>>())?;
         let answered = every(&tables, &points, Question { baseline: 0, ..question })?;
         let bytes = answers::summary(&tables, &points, &answered);
-        results::write(&args.folder, &[(SUMMARY, bytes)], false);
+        result_folders::write(&args.folder, &[(SUMMARY, bytes)], false);
     }
     Ok(text)
 }

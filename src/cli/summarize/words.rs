@@ -1,8 +1,8 @@
 //! What the tables say, in plain words: the answer first, then a table per metric.
 
 use super::Report;
-use crate::cli::figures::{aligned, behind, full, listed, mark, p_value, plain, suffix, value};
 use crate::cli::finding::{Evidence, bracket, can_be_told, lines};
+use crate::cli::number_format::{aligned, behind, full, listed, mark, p_value, plain, suffix, value};
 use crate::export::survey::shown_settings;
 use crate::metrics::Better;
 use crate::scenario::shown;

@@ -38,18 +38,18 @@
 //!       volumes: [{ name: data, persistentVolumeClaim: { claimName: YOUR_SHARED_CLAIM } }]
 //! ```
 
-mod dry;
-mod ending;
+mod analysis;
+mod dry_run;
 mod forward;
 mod json;
 mod shard;
 mod slurm;
 mod words;
 
-use super::conducting::{self, STOP, WorkArgs};
-use super::line::Line;
+use super::command_line::Line;
 use super::progress::Bar;
-use super::{EXIT_CODES, Failure, Output, talk};
+use super::run_options::{self, STOP, WorkArgs};
+use super::{EXIT_CODES, Failure, Output, messages};
 use crate::experiment::sweep::{self, SweepRequest, SweepResults};
 use crate::experiment::{Conclusion, How};
 use crate::folder::{Mode, SHARDS, refuse_format};
@@ -183,14 +183,16 @@ pub struct Args {
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let plan = Plan::load(&args.experiment, Instead { seed: args.seed, replicates: args.replicates })?;
     super::scenario::warn(&plan.warnings);
-    ending::foresee(&plan, &args.experiment)?;
+    analysis::foresee(&plan, &args.experiment)?;
     if args.dry_run {
-        return dry::tell(&plan, args.running.threads(), args.json);
+        return dry_run::tell(&plan, args.running.threads(), args.json);
     }
     let whole = args.out.clone().unwrap_or_else(|| Path::new("output").join(&plan.name));
     match sweep::ensure_shards_of_current_model(&whole) {
         Err(_) if args.running.filling.force => {
-            super::talk::say("warning: this folder has shards from another model version; run all of them again before `merge`");
+            super::messages::say(
+                "warning: this folder has shards from another model version; run all of them again before `merge`",
+            );
         }
         checked => checked?,
     }
@@ -230,19 +232,19 @@ fn ensure_series(plan: &Plan, raw: bool) -> Result<(), Failure> {
 /// Runs a request to its end and tells of it; `again` is the line to paste.
 pub fn conduct(request: &SweepRequest, json: bool, again: &str) -> Result<ExitCode, Failure> {
     ensure_series(request.plan, request.how.raw)?;
-    let hint = conducting::way_on(request.how.mode == Mode::Force);
+    let hint = run_options::way_on(request.how.mode == Mode::Force);
     let (mut finished, already) = to_end(request, &hint)?;
     let in_words = match &finished.told {
-        Some(told) => ending::tell(request.plan, (told, &finished), request.how.out, again)?,
+        Some(told) => analysis::tell(request.plan, (told, &finished), request.how.out, again)?,
         // What a part holds is told by `merge`.
         None => String::new(),
     };
     let model = request.parts.map_or_else(|| request.plan.model_version.clone(), |parts| parts.manifest().model_label());
     Output::of(json, || in_words, || json::object(request.plan, &finished, &model)).print()?;
     let undrawn = finished.told.as_mut().and_then(|told| told.undrawn.take());
-    let code = conducting::complete(request.how.out, already, &finished.runs, undrawn)?;
+    let code = run_options::complete(request.how.out, already, &finished.runs, undrawn)?;
     if request.shard.is_some() {
-        talk::say("hint: `folkmoot merge` combines the shards once all have finished");
+        messages::say("hint: `folkmoot merge` combines the shards once all have finished");
     }
     Ok(code)
 }
@@ -250,7 +252,7 @@ pub fn conduct(request: &SweepRequest, json: bool, again: &str) -> Result<ExitCo
 /// Runs a request to its end with a bar, and tells what became of failed runs. Gives whether all had been there before;
 /// `hint` says how it goes on after an interruption.
 pub fn to_end(request: &SweepRequest, hint: &str) -> Result<(SweepResults, bool), Failure> {
-    conducting::begin();
+    run_options::begin();
     let plan = request.plan;
     let mut bar = Bar::new(plan.runs(request.shard));
     let ended = sweep::sweep(request, &STOP, &mut |progress| bar.see(progress));
@@ -260,7 +262,7 @@ pub fn to_end(request: &SweepRequest, hint: &str) -> Result<(SweepResults, bool)
         Conclusion::Already(finished) => Ok((finished, true)),
         Conclusion::Stopped(runs) => {
             let all = format!("{} runs", plan.runs(request.shard));
-            Err(conducting::interrupted(runs.total(), &all, request.how.out, hint))
+            Err(run_options::interrupted(runs.total(), &all, request.how.out, hint))
         }
     }
 }

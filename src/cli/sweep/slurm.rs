@@ -7,7 +7,7 @@
 
 use super::Args;
 use super::forward::{self, Forwarded};
-use crate::cli::{Failure, talk};
+use crate::cli::{Failure, messages};
 use crate::folder::{refuse_old, write_new};
 use crate::text::quoted;
 use clap::ArgMatches;
@@ -44,11 +44,11 @@ pub fn write(args: &Args, name: &str, out: &Path, parts: u64) -> Result<(), Fail
     }
     let [array, merge] = files.map(|path| word(&path));
     // `--parsable` prints `ID;CLUSTER` on a site with several clusters.
-    talk::print(&format!("job=$(sbatch --parsable {array}) && sbatch --dependency=afterok:\"${{job%%;*}}\" {merge}\n"))?;
-    talk::say(&format!("written: {array} and {merge}; the line above submits both"));
-    talk::say(&format!("each job has a time limit of {} (`--slurm-time` sets it)", jobs.time()));
-    talk::say("if a task fails or runs out of time, the merge is cancelled: submit both again with the same line");
-    talk::say(match force {
+    messages::print(&format!("job=$(sbatch --parsable {array}) && sbatch --dependency=afterok:\"${{job%%;*}}\" {merge}\n"))?;
+    messages::say(&format!("written: {array} and {merge}; the line above submits both"));
+    messages::say(&format!("each job has a time limit of {} (`--slurm-time` sets it)", jobs.time()));
+    messages::say("if a task fails or runs out of time, the merge is cancelled: submit both again with the same line");
+    messages::say(match force {
         true => "every submission starts over; to continue instead, change `--force` to `--resume` in both scripts",
         false => "finished shards then exit at once, and the others continue where they stopped",
     });

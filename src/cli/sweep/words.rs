@@ -1,7 +1,7 @@
 //! What a sweep says, in plain words: the answer of each reported metric, then a row per setting of the levers.
 
-use crate::cli::figures::{aligned, count, full, listed, mark, value};
 use crate::cli::finding::{Evidence, can_be_told, lines};
+use crate::cli::number_format::{aligned, count, full, listed, mark, value};
 use crate::experiment::sweep::SweepResults;
 use crate::export::survey::shown_settings;
 use crate::export::sweep::SweepSummary;

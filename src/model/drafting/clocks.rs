@@ -1,6 +1,6 @@
 //! Clocks and meetings that do not fit each other.
 
-use super::venue::Venue;
+use super::stage_context::Venue;
 use super::{RARE, meets_path, percent};
 use crate::scenario::{Body, Meetings};
 use crate::world::World;

@@ -1,7 +1,7 @@
 //! One seat that passes or stops everything, where that follows from weights and shares. A rule that names one person, counts heads
 //! or asks for everybody says so itself.
 
-use super::venue::{SeatHolder, Venue};
+use super::stage_context::{SeatHolder, Venue};
 use super::{amended, percent};
 use crate::control::{Procedure, procedures};
 use crate::engine::Simulation;

@@ -18,16 +18,16 @@ mod money;
 mod pilot;
 mod queues;
 mod reach;
-mod rehearsal;
 mod seats;
+mod stage_context;
+mod stage_pilot;
 mod turnout;
-mod venue;
 
 use crate::engine::Simulation;
 use crate::scenario::{Body, BodyKind, Document, Problem, Scenario};
 use folkmoot_base::rules::Defect;
 use pilot::Pilot;
-use venue::Venue;
+use stage_context::Venue;
 
 /// What comes about less often than this practically never does.
 const RARE: f64 = 0.1;

@@ -1,7 +1,7 @@
 //! Trial runs: the first replicates of a scenario, watched for who takes part. Their work is counted, not timed, so that every machine
 //! says the same.
 
-use super::venue::Venue;
+use super::stage_context::Venue;
 use crate::engine::Simulation;
 use crate::event::{Event, Outcome};
 use crate::scenario::{Scenario, overflows};

@@ -1,7 +1,7 @@
 //! Teams, meetings and stages that are asked for more than they can do.
 
 use super::pilot::{FEWEST, Observations, StageSample};
-use super::venue::Venue;
+use super::stage_context::Venue;
 use super::{meets_path, percent};
 use crate::scenario::{Document, Problem, Scenario};
 use folkmoot_base::math;

@@ -1,6 +1,6 @@
 //! What the seats that really have a say can never do: those who are elected or drawn, without the proposer, with what they hold.
 
-use super::venue::{SeatHolder, Venue};
+use super::stage_context::{SeatHolder, Venue};
 use crate::scenario::{Body, Source};
 use crate::world::World;
 use folkmoot_base::rules::weight::Measure;

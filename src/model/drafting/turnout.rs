@@ -1,8 +1,8 @@
 //! What too few read, or too few vote on, as trial runs show it.
 
 use super::pilot::{FEWEST, Observations, Pilot, StageSample};
-use super::rehearsal::rehearsal;
-use super::venue::Venue;
+use super::stage_context::Venue;
+use super::stage_pilot::rehearsal;
 use super::{RARE, amended, honest, percent};
 use crate::scenario::{Body, Length, Scenario, has_deadline};
 use folkmoot_base::rules::quorum::QuorumBase;

@@ -7,11 +7,11 @@
 //! The edits are texts of their own behind the file's, so that a problem inside one points at it and every other span still
 //! points at the line that the author wrote.
 
-use super::example::{example, way_out, whole_words};
+use super::error_messages;
 use super::file::MECHANISMS;
+use super::key_examples::{example, way_out, whole_words};
 use super::problem::{Problem, Problems};
-use super::slip::{Slip, slip};
-use super::wording;
+use super::syntax_hints::{Slip, slip};
 use folkmoot_base::rules::Defect;
 use std::borrow::Cow;
 use std::ops::Range;
@@ -92,7 +92,7 @@ impl<'t> Document<'t> {
 
     /// A deserialiser's error as a problem; one without a span gets the given one.
     pub fn worded(&self, error: &toml::de::Error, otherwise: Option<Range<usize>>) -> Problem {
-        let (message, hint) = wording::reworded(error.message());
+        let (message, hint) = error_messages::reworded(error.message());
         let span = error.span().or(otherwise);
         let mut path = span.as_ref().map_or_else(Vec::new, |span| self.path_at(span));
         path.extend(message.strip_prefix("missing key ").map(|key| key.trim_matches('`').to_owned()));
@@ -106,8 +106,8 @@ impl<'t> Document<'t> {
         };
         let shown = example(&path).filter(|example| !is_word(example)).map(|example| format!("for example `{example}`"));
         let words = if message.starts_with("unknown word") { whole_words(&path) } else { Vec::new() };
-        let shown =
-            shown.map(|shown| if words.is_empty() { shown } else { format!("write {}, or {shown}", wording::list(&words)) });
+        let shown = shown
+            .map(|shown| if words.is_empty() { shown } else { format!("write {}, or {shown}", error_messages::list(&words)) });
         let hint = if hint.as_ref().is_some_and(sure) { hint } else { shown.or(hint).or_else(|| way_out(&path)) };
         let mut problem = Problem { hint, ..self.problem(span, message) };
         // The format has dates, and its reader takes them for tables.

@@ -3,7 +3,7 @@
 use super::document::Document;
 use super::file::{AdversaryFile, ScenarioFile};
 use super::problem::{Problem, Problems, Severity};
-use super::{Scenario, plain, read, report, resolve, retired, set, table, write};
+use super::{Scenario, ambiguous_numbers, read, report, resolve, retired, set, table, write};
 use crate::input::{MAX_ROWS, TooLarge};
 use serde::Deserialize;
 use std::cell::LazyCell;
@@ -39,7 +39,7 @@ pub fn parse(
     let mut document = edited(shown, text, sets)?;
     let retired = retired::remove(&mut document);
     let (mut file, mut problems) = read::read(&document)?;
-    report::extend(&mut problems, Severity::Warning, retired.into_iter().chain(plain::doubtful(&document)));
+    report::extend(&mut problems, Severity::Warning, retired.into_iter().chain(ambiguous_numbers::doubtful(&document)));
     tables(folder, &document, &mut file, &mut problems);
     // With a rule that an edit took out there is nothing to compare; one that never was there is a slip.
     let before = LazyCell::new(|| Document::parse(shown, text).ok().filter(|_| !sets.is_empty()));

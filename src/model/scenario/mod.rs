@@ -3,19 +3,18 @@
 //! This file is what the scenario *means*: units are resolved, names are ids, defaults are filled in, nothing is left to check.
 //! How it is written, and where it is wrong, is the business of the other files here.
 
+mod ambiguous_numbers;
 mod archetype;
 mod catalogue;
-mod demand;
+mod cost_limits;
 mod document;
-mod example;
-pub(crate) mod expectation;
+mod error_messages;
+pub(crate) mod expected_merit;
 mod file;
-mod knobs;
+mod key_examples;
 mod later_keys;
-mod limits;
 pub(crate) mod load;
 mod parameter;
-mod plain;
 mod preset;
 mod prices;
 mod problem;
@@ -27,24 +26,23 @@ mod register;
 #[doc(hidden)]
 pub mod report;
 mod resolve;
+mod resource_demand;
 mod retired;
 mod schema;
 mod set;
-mod slip;
+mod syntax_hints;
 mod table;
-mod wording;
+mod variations;
 mod write;
 
-mod longest;
+mod longest_route;
 mod organisation;
 pub(crate) mod outlook;
 mod timing;
 
 pub use catalogue::{CATALOGUE, PLACEHOLDERS, Term, inline};
-pub use demand::{Demand, MOST_MEMORY, MOST_RUNS, MOST_TICKS};
 pub use file::adversary::{AdversaryFile, InsidersFile};
 pub use folkmoot_base::dice::Distribution;
-pub use knobs::{Knob, NO_RUN_READS, knobs, places};
 pub use organisation::{
     Adversary, Budget, CaptureConditions, Feelings, Leverage, Organisation, Pays, Protest, Tranches, Vigilance,
 };
@@ -57,12 +55,15 @@ pub use provenance::{Stipulation, Warrant};
 pub use quantity::{Scale, all_shown, number, quantity, shown, thousands_apart};
 pub use queries::has_deadline;
 pub use resolve::rounded_down;
+pub use resource_demand::{Demand, MOST_MEMORY, MOST_RUNS, MOST_TICKS};
 pub use schema::json_schema;
 pub use set::{NONE, UNCHANGED};
 pub use timing::Timing;
+pub use variations::{Knob, NO_RUN_READS, knobs, places};
 
-pub use demand::{in_bytes, overflows};
+pub use ambiguous_numbers::{doubtful, has_two_meanings, is_thousands, plainly};
 pub use document::{Document, Node, entries};
+pub use error_messages::nearest_or_all;
 pub use file::held::TokenAmount;
 pub use file::people::{BenefitsFrom, Group, Trust};
 pub use file::work::{Meetings, Motivation};
@@ -71,9 +72,8 @@ pub use file::{MECHANISMS, ratio_of};
 #[doc(hidden)]
 pub use later_keys::identifying_text;
 pub use load::{Template, portable, unreadable};
-pub use plain::{doubtful, has_two_meanings, is_thousands, plainly};
 pub use register::{Chosen, NAMED_TWICE, PointTable, Register, and_alike, repeated};
-pub use wording::nearest_or_all;
+pub use resource_demand::{in_bytes, overflows};
 
 use folkmoot_base::dice::Key;
 use folkmoot_base::rules::admission::Admission;

@@ -1,6 +1,6 @@
 //! What can be said before anything is run: whether the cells could do, and the money pay for, everything that they submit.
 
-use super::expectation::submitted_by;
+use super::expected_merit::submitted_by;
 use super::{Group, Pays, Scenario, Source};
 use folkmoot_base::units::CellId;
 

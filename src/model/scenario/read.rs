@@ -2,12 +2,12 @@
 //! reports all that is wrong with it.
 
 use super::document::{Document, MOST_STAGES, Node, entries, entry_around};
-use super::example::example;
+use super::error_messages::{self, nearest};
 use super::file::{ByName, DecisionFile, ScenarioFile, StageFile};
+use super::key_examples::example;
 use super::problem::{Problem, Problems, Severity};
 use super::report;
 use super::set::{SECTIONS, SETTINGS};
-use super::wording::{self, nearest};
 use serde::de::DeserializeOwned;
 use std::ops::Range;
 use toml::Spanned;
@@ -250,7 +250,7 @@ impl<'d, 't> Reader<'d, 't> {
         bodies.extend(self.document.names("cells"));
         bodies.push("own_cell".into());
         let bodies: Vec<&str> = bodies.iter().map(String::as_str).collect();
-        problem.hint(format!("specify who decides: {}", wording::list(&bodies)))
+        problem.hint(format!("specify who decides: {}", error_messages::list(&bodies)))
     }
 }
 

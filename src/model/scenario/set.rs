@@ -8,7 +8,7 @@
 
 use super::document::{Document, Node, name_of, name_stages, position};
 use super::problem::Problems;
-use super::{example, wording};
+use super::{error_messages, key_examples};
 use std::borrow::Cow;
 use std::ops::Range;
 use toml::Spanned;
@@ -93,7 +93,7 @@ impl Lost {
         Lost {
             span: segment.span.clone(),
             message: format!("there is no `{}` in {place}", segment.text),
-            hint: wording::nearest_or_all(segment.text, known),
+            hint: error_messages::nearest_or_all(segment.text, known),
         }
     }
 }
@@ -130,7 +130,7 @@ fn make_room(table: &mut DeTable, path: &[Segment], new: &str) {
     if path.is_empty() || table.contains_key(new) {
         return;
     }
-    let may_have = |keys: &[&str]| example::may_have(&texts(path), keys);
+    let may_have = |keys: &[&str]| key_examples::may_have(&texts(path), keys);
     let keys = table.keys().map(|key| key.get_ref().to_string());
     let old: Vec<String> =
         keys.filter(|old| may_have(&[old.as_str()]) && may_have(&[new]) && !may_have(&[old.as_str(), new])).collect();
@@ -143,7 +143,7 @@ fn texts<'p>(path: &[Segment<'p>]) -> Vec<&'p str> {
 
 fn descend<'t>(node: &mut Node<'t>, path: &[Segment<'t>], depth: usize, value: Node<'t>) -> Result<(), Lost> {
     let next = &path[depth + 1];
-    if matches!(node.get_ref(), DeValue::String(_)) && example::may_have(&texts(&path[..=depth]), &[next.text]) {
+    if matches!(node.get_ref(), DeValue::String(_)) && key_examples::may_have(&texts(&path[..=depth]), &[next.text]) {
         // A word such as `half` makes room too.
         *node.get_mut() = DeValue::Table(DeTable::new());
     }

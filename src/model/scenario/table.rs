@@ -1,11 +1,11 @@
 //! Members of a group from a table beside the scenario.
 
+use super::error_messages;
 use super::file::held::TokenAmount;
 use super::file::people::ColumnsFile;
 use super::file::{Attention, Law, MemberFile, NonNegative, Number, Rate};
 use super::problem::{Problem, Severity};
 use super::register::{Chosen, Register};
-use super::wording;
 use super::{Distribution, file::ratio_of};
 use folkmoot_base::units::Ratio;
 use std::path::Path;
@@ -40,7 +40,7 @@ fn members(mut register: Register, shown: &str) -> Members {
     let mut problems = register.problems();
     if members.is_empty() && problems.iter().all(|problem| problem.severity != Severity::Error) {
         let problem = Problem::of_file(shown, "expected one row for each member, found none");
-        problems.push(problem.hint(format!("columns are {}", wording::list(&COLUMNS))));
+        problems.push(problem.hint(format!("columns are {}", error_messages::list(&COLUMNS))));
     }
     match problems.iter().any(|problem| problem.severity == Severity::Error) {
         true => Err(problems),

@@ -4,7 +4,7 @@
 
 use super::{Ideals, Judging, Parties, World};
 use crate::reuse::{emptied, with_defaults};
-use crate::scenario::expectation::{evidence_weights, mean_of_submitted};
+use crate::scenario::expected_merit::{evidence_weights, mean_of_submitted};
 use crate::scenario::{BodyKind, Distribution, Group, Scenario};
 use crate::world::attention::reading_queue::Desk;
 use crate::world::decisions::funding_rounds::Rounds;

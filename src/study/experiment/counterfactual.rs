@@ -3,7 +3,7 @@
 
 use super::Progress;
 use super::compare::{Changes, Contest, Heat, contrasts, gather};
-use super::conduct::{RunRequest, Watch};
+use super::runner::{RunRequest, Watch};
 use crate::error::{Error, refusal};
 use crate::folder::{Folder, Rows, WITHOUT};
 use crate::runs::{Status, Worker};

@@ -8,17 +8,17 @@
 
 pub mod brief;
 pub mod compare;
-mod conduct;
 mod counterfactual;
 pub mod dead;
 pub mod estimates;
 pub mod origin;
 pub mod reform;
+mod runner;
 pub mod sensitivity;
 mod stored;
 pub mod sweep;
 pub mod tornado;
 pub mod verify;
 
-pub use conduct::{Conclusion, How, Progress, RunRequest, RunResults, conduct};
 pub use counterfactual::{BESIDE, counterfactual};
+pub use runner::{Conclusion, How, Progress, RunRequest, RunResults, conduct};

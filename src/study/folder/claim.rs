@@ -14,7 +14,7 @@
 use super::earlier::EARLIER;
 use super::lock::Lock;
 use super::manifest::{MANIFEST, Manifest, State};
-use super::ours::{self, DERIVED, Hashes, OTHERS};
+use super::owned_files::{self, DERIVED, Hashes, OTHERS};
 use super::{CHECKPOINT, STAGES, SUMMARY, WITHOUT, atomic, rows};
 use crate::error::{Error, refusal};
 use crate::runs::{Identity, identity};
@@ -76,7 +76,7 @@ impl Folder {
             return Ok(Claim::Done(folder, manifest));
         }
         // Finished results are made anew; pictures that somebody took away are not missed.
-        let written: Vec<&str> = ours::results(false).filter(|name| !name.starts_with("plots/")).collect();
+        let written: Vec<&str> = owned_files::results(false).filter(|name| !name.starts_with("plots/")).collect();
         folder.refuse_changed(manifest.status == State::Complete && !manifest.changed(path, &written)?.is_empty())?;
         folder.remove_derived(&manifest)?;
         Ok(Claim::Continue(folder, manifest))
@@ -123,15 +123,15 @@ impl Folder {
             ready.add(&path, atomic::writing(&path, bytes))?;
         }
         let mut aside = Vec::new();
-        for name in ours::names().filter(|name| *name != MANIFEST) {
+        for name in owned_files::names().filter(|name| *name != MANIFEST) {
             let path = self.path.join(name);
             let input = inputs.iter().find(|(input, _)| *input == name).map(|(_, bytes)| *bytes);
-            let is_needed = || ours::results(manifest.sweep.is_some()).any(|result| result == name);
+            let is_needed = || owned_files::results(manifest.sweep.is_some()).any(|result| result == name);
             match input {
                 // What is an input is replaced by it in the end, so that one of the two is always there.
                 Some(bytes) if self.may_go(name) || fs::read(&path).is_ok_and(|there| there == bytes) => {}
                 None if self.may_go(name) => atomic::remove(&path)?,
-                _ if is_needed() && !ours::is_beyond_link(&self.path, name) => aside.push(atomic::set_aside(&path)?),
+                _ if is_needed() && !owned_files::is_beyond_link(&self.path, name) => aside.push(atomic::set_aside(&path)?),
                 _ => {}
             }
         }
@@ -148,7 +148,7 @@ impl Folder {
     /// Whether nothing is lost with a file that is to be replaced.
     fn may_go(&self, name: &str) -> bool {
         let is_there = fs::symlink_metadata(self.path.join(name)).is_ok();
-        let is_ours = |before: &Manifest| OTHERS.contains(&name) || ours::is_ours(&self.path, before, name);
+        let is_ours = |before: &Manifest| OTHERS.contains(&name) || owned_files::is_ours(&self.path, before, name);
         !is_there || self.before.as_ref().is_none_or(is_ours)
     }
 
@@ -171,8 +171,8 @@ impl Folder {
     /// # Panics
     /// As [`Folder::write`].
     pub fn fill(&self, name: &str, write: impl FnOnce(&mut File) -> Result<(), Error>) -> Result<(), Error> {
-        assert!(ours::listed(name), "`{name}` is not among the files of a result folder");
-        atomic::fill(&ours::place(&self.path, name)?, write)
+        assert!(owned_files::listed(name), "`{name}` is not among the files of a result folder");
+        atomic::fill(&owned_files::place(&self.path, name)?, write)
     }
 
     /// Removes a file of the folder; one that is not there is removed already.
@@ -180,8 +180,8 @@ impl Folder {
     /// # Errors
     /// When the disk refuses.
     pub fn remove(&self, name: &str) -> Result<(), Error> {
-        assert!(ours::listed(name), "`{name}` is not among the files of a result folder");
-        if ours::is_beyond_link(&self.path, name) { Ok(()) } else { atomic::remove(&self.path.join(name)) }
+        assert!(owned_files::listed(name), "`{name}` is not among the files of a result folder");
+        if owned_files::is_beyond_link(&self.path, name) { Ok(()) } else { atomic::remove(&self.path.join(name)) }
     }
 
     /// The hashes of the files that the results of a sweep consist of, or runs of one scenario.
@@ -189,7 +189,11 @@ impl Folder {
     /// # Errors
     /// When a file cannot be read.
     pub fn hashes(&self, of_sweep: bool) -> Result<Hashes, Error> {
-        ours::hashes(&self.path, ours::results(of_sweep), &self.hashes.lock().unwrap_or_else(PoisonError::into_inner))
+        owned_files::hashes(
+            &self.path,
+            owned_files::results(of_sweep),
+            &self.hashes.lock().unwrap_or_else(PoisonError::into_inner),
+        )
     }
 
     /// Takes the hash of the table of runs, which nobody may write any more, while others make something of it.
@@ -216,7 +220,7 @@ impl Folder {
     /// # Errors
     /// When the disk refuses.
     pub fn remove_derived(&self, before: &Manifest) -> Result<(), Error> {
-        DERIVED.iter().filter(|name| ours::is_ours(&self.path, before, name)).try_for_each(|name| self.remove(name))
+        DERIVED.iter().filter(|name| owned_files::is_ours(&self.path, before, name)).try_for_each(|name| self.remove(name))
     }
 
     /// Refuses to build upon files if they were changed.

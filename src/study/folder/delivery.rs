@@ -6,7 +6,7 @@
 use super::atomic;
 use super::claim::{Folder, PATIENCE};
 use super::manifest::{MANIFEST, Manifest};
-use super::ours::{self, Hashes};
+use super::owned_files::{self, Hashes};
 use crate::error::{Error, refusal};
 use crate::runs::identity;
 use folkmoot_model::input::Limit;
@@ -44,19 +44,19 @@ pub fn leave(path: &Path, files: &[(impl AsRef<str>, Vec<u8>)], force: bool) -> 
     let (mut gone, mut others) = (Vec::new(), Vec::new());
     for (name, bytes) in files {
         let name = name.as_ref();
-        assert!(manifest.is_none() || ours::listed(name), "`{name}` is not among the files of a result folder");
+        assert!(manifest.is_none() || owned_files::listed(name), "`{name}` is not among the files of a result folder");
         let is_there = fs::symlink_metadata(path.join(name)).is_ok();
         if bytes.is_empty() && !is_there {
             continue;
         }
-        let place = ours::place(path, name)?;
+        let place = owned_files::place(path, name)?;
         if is_there && !force {
             left.kept.push(place);
             continue;
         }
         let is_ours = match &manifest {
-            Some(manifest) => ours::is_ours(path, manifest, name),
-            None => ours::is_as_written(&place, alone.get(name)),
+            Some(manifest) => owned_files::is_ours(path, manifest, name),
+            None => owned_files::is_as_written(&place, alone.get(name)),
         };
         if bytes.is_empty() {
             gone.extend(Some(place).filter(|_| is_ours));
@@ -72,7 +72,7 @@ pub fn leave(path: &Path, files: &[(impl AsRef<str>, Vec<u8>)], force: bool) -> 
     }
     let known = match &manifest {
         Some(manifest) => manifest.files.as_ref().map(|_| (MANIFEST, manifest.text())),
-        None => Some((WRITTEN, ours::list(&alone))),
+        None => Some((WRITTEN, owned_files::list(&alone))),
     };
     if let Some((name, text)) = known.filter(|_| !left.written.is_empty()) {
         let place = path.join(name);
@@ -92,7 +92,7 @@ pub fn withdraw(path: &Path, names: &[&str]) -> Result<Vec<PathBuf>, Error> {
     let (known, mut aside) = (written(path), Vec::new());
     for name in names.iter().filter(|name| fs::symlink_metadata(path.join(name)).is_ok()) {
         let (_folder, place) = (Folder::held(path, PATIENCE)?, path.join(name));
-        if ours::is_as_written(&place, known.get(*name)) {
+        if owned_files::is_as_written(&place, known.get(*name)) {
             atomic::remove(&place)?;
         } else {
             aside.push(atomic::set_aside(&place)?);

@@ -3,7 +3,7 @@
 //! A number is a DOUBLE, a count an INT64, all else a string; an empty cell is null. Groups of rows are bounded, so that memory is
 //! flat. The same table gives the same bytes.
 
-use super::{Folder, Manifest, POINTS, RAW, ours};
+use super::{Folder, Manifest, POINTS, RAW, owned_files};
 use crate::error::{Error, refusal};
 use crate::plan::Plan;
 use std::collections::BTreeMap;
@@ -63,7 +63,7 @@ pub fn axes_for(plan: &Plan, format: Format) -> Axes {
 /// # Errors
 /// When this build does not write one of them.
 pub fn forms(folder: &Folder, before: &Manifest, (format, raw): (Format, bool)) -> Result<(Format, bool), Error> {
-    let has = |name: &str| folder.path().join(name).is_file() && ours::is_ours(folder.path(), before, name);
+    let has = |name: &str| folder.path().join(name).is_file() && owned_files::is_ours(folder.path(), before, name);
     let format = if has("runs.parquet") { Format::Parquet } else { format };
     refuse(format).map(|()| (format, raw || has(RAW)))
 }

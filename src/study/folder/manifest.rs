@@ -1,7 +1,7 @@
 //! `manifest.json`: what ran, from what, how far it is, and the hash of everything else in the folder.
 
 use super::columns::TIMING;
-use super::ours::{self, Hashes};
+use super::owned_files::{self, Hashes};
 use super::version::{self, FORMAT_VERSION};
 use super::{Folder, atomic};
 use crate::error::{Error, refusal};
@@ -287,7 +287,7 @@ impl Manifest {
         let complete = self.status == State::Complete;
         if complete {
             let hashes = folder.hashes(self.sweep.is_some())?;
-            self.result_hash = Some(ours::hash_of(&hashes));
+            self.result_hash = Some(owned_files::hash_of(&hashes));
             // Files that were made from the results stay known.
             self.files.iter_mut().for_each(|files| files.extend(hashes.clone()));
         }
@@ -302,8 +302,8 @@ impl Manifest {
     /// When a file cannot be read.
     pub fn fits(&self, folder: &Path) -> Result<bool, Error> {
         let written = |name: &&str| self.files.as_ref().is_none_or(|files| files.contains_key(*name));
-        let found = ours::hashes(folder, ours::results(self.sweep.is_some()).filter(written), &Hashes::new())?;
-        Ok(self.result_hash.as_ref() == Some(&ours::hash_of(&found)))
+        let found = owned_files::hashes(folder, owned_files::results(self.sweep.is_some()).filter(written), &Hashes::new())?;
+        Ok(self.result_hash.as_ref() == Some(&owned_files::hash_of(&found)))
     }
 
     /// Those of some files of finished results that are no longer as they were written. An older manifest knows of all files together

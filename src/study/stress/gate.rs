@@ -2,8 +2,8 @@
 //!
 //! Each limit has a search of its own for the plan that breaks it most often. It holds only if the whole interval lies below it.
 
-use super::lab::{Halt, Lab};
-use super::race::{Aim, Contender, Search};
+use super::evaluator::{Halt, Lab};
+use super::successive_halving::{Aim, Contender, Search};
 use super::verdict::{Attack, Mean};
 use super::{Goal, Plan, Terms, plans_of};
 use crate::error::{Error, refusal};

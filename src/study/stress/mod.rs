@@ -11,26 +11,26 @@
 
 mod amendments;
 mod bounds;
-mod dials;
 mod episode;
+mod evaluator;
 mod front;
 mod gate;
-mod inquest;
-mod lab;
-mod race;
-mod remedies;
+mod mitigation_search;
+mod mitigations;
+mod plan_parameters;
 mod search;
 mod space;
+mod successive_halving;
 mod verdict;
 
 pub use amendments::{Amendment, single_changes};
 pub use bounds::{Coalition, StageBound, bounds};
-pub use dials::two_digits;
 pub use episode::{Episode, Goal};
+pub use evaluator::{Halt, JournalEntry, Lab, under_attack};
 pub use gate::{Gate, Limit, LimitState, Ruling};
-pub use inquest::remedies;
-pub use lab::{Halt, JournalEntry, Lab, under_attack};
-pub use remedies::{Burden, Remedies, Remedy};
+pub use mitigation_search::remedies;
+pub use mitigations::{Burden, Remedies, Remedy};
+pub use plan_parameters::two_digits;
 pub use verdict::{Attack, Mean};
 
 use crate::error::{Error, refusal};
@@ -38,9 +38,9 @@ use folkmoot_base::units::Money;
 use folkmoot_model::attack::{MOVES, Move};
 use folkmoot_model::engine::Simulation;
 use folkmoot_model::scenario::{AdversaryFile as Plan, Scenario};
-use race::{Aim, Contender, Search};
 use serde::Serialize;
 use std::collections::BTreeSet;
+use successive_halving::{Aim, Contender, Search};
 
 /// What is searched for, and how hard.
 #[derive(Clone, Debug, Serialize)]

@@ -16,9 +16,9 @@
 //! only together with another move, and in a few dozen noisy generations no covariance is learnt.
 
 use super::Plan;
-use super::lab::Halt;
-use super::race::{Aim, Contender, Search, champions, cut};
+use super::evaluator::Halt;
 use super::space::Space;
+use super::successive_halving::{Aim, Contender, Search, champions, cut};
 use std::collections::BTreeSet;
 
 /// Ideas that are refined, round by round: with few runs, and with many.

@@ -1,7 +1,7 @@
 //! All plans that can be written against a rule set: where a search begins, and what lies next to a plan.
 
-use super::dials::Gauge;
 use super::front::Front;
+use super::plan_parameters::Gauge;
 use super::{Goal, Plan, Terms};
 use folkmoot_base::dice::Stream;
 use folkmoot_base::math;

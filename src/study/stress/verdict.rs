@@ -1,8 +1,8 @@
 //! What a plan does, on dice that no search has seen: the only numbers that anybody is shown.
 
 use super::episode::Episode;
-use super::lab::{Halt, under_attack};
-use super::race::Search;
+use super::evaluator::{Halt, under_attack};
+use super::successive_halving::Search;
 use super::{Goal, Plan};
 use folkmoot_base::stats::{self, Kind, quantile};
 use folkmoot_base::units::{Money, Ticks};

@@ -48,7 +48,9 @@ impl Argument {
 
     fn accepts_all_of(&self, old: &Argument) -> bool {
         let keeps_values = old.values.iter().all(|value| self.values.contains(value));
-        [old.syntax.clone(), format!("{}...", old.syntax)].contains(&self.syntax) && (old.short.is_none() || self.short == old.short) && keeps_values
+        [old.syntax.clone(), format!("{}...", old.syntax)].contains(&self.syntax)
+            && (old.short.is_none() || self.short == old.short)
+            && keeps_values
     }
 }
 

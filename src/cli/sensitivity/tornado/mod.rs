@@ -1,13 +1,13 @@
 //! The tornado of a scenario: what it hangs on that nobody set on purpose.
 
+mod chart;
 mod json;
-mod picture;
 mod words;
 
 use super::Args;
-use crate::cli::line::Line;
+use crate::cli::command_line::Line;
 use crate::cli::progress::over_versions;
-use crate::cli::{Failure, Output, conducting, scenario};
+use crate::cli::{Failure, Output, run_options, scenario};
 use crate::experiment::estimates;
 use crate::experiment::tornado::{Tornado, TornadoRequest, tornado};
 use crate::folder::{SENSITIVITY, WRITTEN};
@@ -48,15 +48,15 @@ pub fn of_scenario(args: &Args) -> Result<ExitCode, Failure> {
     let out = args.out.clone().unwrap_or_else(|| Path::new("output").join(format!("{}-assumptions", scenario.name)));
     refuse_strangers(&out)?;
     let replicates = args.replicates.unwrap_or(REPLICATES);
-    let threads = conducting::threads(args.threads);
+    let threads = run_options::threads(args.threads);
     let request = TornadoRequest { scenario: &scenario, assumptions: &assumptions, metrics: &metrics, replicates, threads };
-    conducting::begin();
-    let found = over_versions(|seen| tornado(&request, &conducting::STOP, seen))?.ok_or_else(conducting::gone)?;
+    run_options::begin();
+    let found = over_versions(|seen| tornado(&request, &run_options::STOP, seen))?.ok_or_else(run_options::gone)?;
     let again = line(args, &scenario, replicates);
     let report = Report { scenario: &scenario, assumptions: &assumptions, replicates, found, again };
     Output::of(args.json, || words::in_words(&report, args.all), || json::object(&report))
         .file(SENSITIVITY, estimates::tornado(&report.found, report.assumptions))
-        .picture("tornado", picture::of(&report))
+        .picture("tornado", chart::of(&report))
         .deliver(&out, &out.join(SENSITIVITY))?;
     Ok(ExitCode::from(if report.found.failed > 0 { 3 } else { 0 }))
 }

@@ -1,8 +1,8 @@
 //! A tornado in plain words: the answer first, then a table for each outcome.
 
 use super::Report;
-use crate::cli::figures::{aligned, apart, behind, count, full, value};
-use crate::cli::telling::wrapped;
+use crate::cli::number_format::{aligned, apart, behind, count, full, value};
+use crate::cli::trace_text::wrapped;
 use crate::experiment::tornado::{Outcome, Swing, SwingEnd};
 use crate::metrics::Unit;
 use crate::stats::Interval;

@@ -3,7 +3,7 @@
 //! Registers of tokens count in the smallest unit, often the 10^18th part of one, which no float and no integer of the file format
 //! holds. Such a number is written as a text.
 
-use crate::scenario::plain::{has_two_meanings, plainly};
+use crate::scenario::ambiguous_numbers::{has_two_meanings, plainly};
 use num_bigint::BigUint;
 use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use serde::de::{Deserialize, Deserializer, Error, Visitor};

@@ -3,8 +3,8 @@
 use super::Register;
 use super::currency::Currency;
 use super::figure::Figure;
+use crate::scenario::error_messages;
 use crate::scenario::problem::Severity;
-use crate::scenario::wording;
 
 /// Other names of columns, as [`key`] writes them. For each column, an earlier line wins over a later one.
 const SYNONYMS: [(&str, &str); 8] = [
@@ -128,7 +128,7 @@ impl Register {
                 all().find(|at| self.heading(*at) == *name).or_else(|| all().find(|at| key(self.heading(*at)) == key(name)));
             let Some(at) = found else {
                 let headings: Vec<&str> = all().map(|at| self.heading(at)).take(30).collect();
-                let hint = wording::nearest_or_all(name, &headings).unwrap_or_default();
+                let hint = error_messages::nearest_or_all(name, &headings).unwrap_or_default();
                 let message = format!("expected the column `{name}` that is chosen as `{word}`, found none");
                 self.report(None, Severity::Error, self.heading_place(0), message, &hint);
                 continue;
@@ -180,7 +180,8 @@ impl Register {
         } else {
             format!("{} and {last} are not read", names.join(", "))
         };
-        let hint = format!("columns that are read are {}; `{}` chooses others", wording::list(known), Chosen::NONE.example);
+        let hint =
+            format!("columns that are read are {}; `{}` chooses others", error_messages::list(known), Chosen::NONE.example);
         self.report(None, Severity::Warning, self.heading_place(others[0]), message, &hint);
     }
 

@@ -25,8 +25,8 @@ pub use heads::Chosen;
 pub use names::repeated;
 pub use points::PointTable;
 
+use super::error_messages;
 use super::problem::{Problem, Problems, Severity};
-use super::wording;
 use crate::input::MAX_ROWS;
 use faults::{Fault, Faults, Source, WIDTH};
 use grid::{Grid, Row, Size};
@@ -111,7 +111,8 @@ impl Register {
         let mut register = Register::of(layout);
         if !is_recognised && !register.columns.is_empty() && chosen.columns.is_empty() {
             let message = format!("expected columns such as `name` and `tokens`, found `{}`", register.heading(0));
-            let hint = format!("the first line names the columns: {}; `{}` chooses others", wording::list(known), chosen.example);
+            let hint =
+                format!("the first line names the columns: {}; `{}` chooses others", error_messages::list(known), chosen.example);
             return Err(register.place_of(&register.header).problem(message).hint(hint).into());
         }
         register.recognise_columns(known, chosen);

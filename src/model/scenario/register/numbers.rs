@@ -3,7 +3,7 @@
 use super::Register;
 use super::currency::Currency;
 use super::figure::Figure;
-use crate::scenario::plain::is_thousands;
+use crate::scenario::ambiguous_numbers::is_thousands;
 use crate::scenario::problem::Severity;
 
 /// Returns whether a cell has no value: it is empty, or says so as R, pandas and databases do.

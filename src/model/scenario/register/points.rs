@@ -5,9 +5,9 @@ use super::figure::Figure;
 use super::grid::Size;
 use super::heads::key;
 use super::layout::Layout;
-use crate::scenario::plain::{in_text, is_counted};
+use crate::scenario::ambiguous_numbers::{in_text, is_counted};
 use crate::scenario::problem::{Problem, Problems, Severity};
-use crate::scenario::{CATALOGUE, wording};
+use crate::scenario::{CATALOGUE, error_messages};
 use std::ops::Range;
 use std::path::Path;
 
@@ -101,7 +101,7 @@ impl Register {
                 ),
                 None => {
                     let keys: Vec<&str> = top_level_keys().collect();
-                    let near = wording::nearest(heading.split('.').next().unwrap_or_default(), &keys)
+                    let near = error_messages::nearest(heading.split('.').next().unwrap_or_default(), &keys)
                         .map(|key| format!("did you mean `{key}`?"));
                     let hint = near.unwrap_or_else(|| {
                         "remove the column, or name it by a whole path such as `people.core.count`".to_owned()

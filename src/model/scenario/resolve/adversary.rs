@@ -5,7 +5,9 @@ use super::names::ADVERSARY;
 use super::stage::Place;
 use crate::attack::Context;
 use crate::scenario::file::{AdversaryFile, Length};
-use crate::scenario::{Adversary, Body, CaptureConditions, Distribution, Group, Kind, Pays, Price, Prices, Source, wording};
+use crate::scenario::{
+    Adversary, Body, CaptureConditions, Distribution, Group, Kind, Pays, Price, Prices, Source, error_messages,
+};
 use folkmoot_base::dice::Key;
 use folkmoot_base::rules::Draft;
 use folkmoot_base::units::{BodyId, CellId, GroupId, Money, Ratio, SourceId, Weight};
@@ -129,7 +131,7 @@ impl Context for Place<'_, '_, '_> {
         let limits = kinds.flat_map(|(_, kind)| &kind.route).filter_map(|stage| stage.name.as_deref().zip(stage.when.cost_above));
         let found = limits.clone().find(|(name, _)| *name == stage);
         if found.is_none() && self.resolver.complete {
-            let hint = wording::nearest_or_all(stage, &limits.map(|(name, _)| name).collect::<Vec<&str>>());
+            let hint = error_messages::nearest_or_all(stage, &limits.map(|(name, _)| name).collect::<Vec<&str>>());
             let hint = hint
                 .unwrap_or_else(|| "this kind of decision has no such stage: use `self_deal`, which takes any `sum`".to_owned());
             self.refuse(key, &format!("expected a stage with a `when.cost_above`, found `{stage}`"), &hint);

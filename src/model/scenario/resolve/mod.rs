@@ -29,12 +29,12 @@ mod work;
 pub use fill::fill;
 pub use grain::rounded_down;
 
-use super::demand::{Demand, MOST_RUNS};
 use super::document::Document;
-use super::example::way_out;
 use super::file::{DrawPeople, Length, Number, ScenarioFile};
+use super::key_examples::way_out;
 use super::load::Tables;
 use super::problem::{Problem, Severity};
+use super::resource_demand::{Demand, MOST_RUNS};
 use super::{Scenario, Space, report};
 use clockwork::Clockwork;
 use folkmoot_base::rules::Defect;

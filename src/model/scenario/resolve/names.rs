@@ -3,7 +3,7 @@
 use super::Resolver;
 use crate::scenario::document::Document;
 use crate::scenario::load::Tables;
-use crate::scenario::{Scenario, wording};
+use crate::scenario::{Scenario, error_messages};
 use folkmoot_base::text::snake_case;
 use folkmoot_base::units::{BodyId, CellId, GroupId, KindId};
 use std::collections::BTreeSet;
@@ -84,7 +84,7 @@ impl Resolver<'_, '_> {
             }
             let known: Vec<&str> = known.iter().map(String::as_str).collect();
             let message = format!("there is no group, body, kind of decision or stage `{name}`");
-            let hint = wording::nearest_or_all(name, &known).unwrap_or_default();
+            let hint = error_messages::nearest_or_all(name, &known).unwrap_or_default();
             self.error_with(&format!("names.{name}"), message, hint);
         }
     }
@@ -152,7 +152,7 @@ impl Resolver<'_, '_> {
             return 0;
         }
         let names: Vec<&str> = names.iter().map(String::as_str).collect();
-        let hint = wording::nearest_or_all(name, &names).unwrap_or_default();
+        let hint = error_messages::nearest_or_all(name, &names).unwrap_or_default();
         self.refuse(path, format!("there is no {what} `{name}`"), &hint);
         0
     }

@@ -3,7 +3,7 @@
 use super::Resolver;
 use crate::scenario::file::route::AtFile;
 use crate::scenario::file::{NextFile, StageFile};
-use crate::scenario::{Body, BodyKind, Group, Kind, wording};
+use crate::scenario::{Body, BodyKind, Group, Kind, error_messages};
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::rules::{Asks, Defect, Executive, Flaw, Guard, Mechanism, Next, Route, Stage};
 use folkmoot_base::text;
@@ -151,7 +151,7 @@ impl Resolver<'_, '_> {
                 let names: Vec<&str> = route.iter().filter_map(|stage| stage.name.as_deref()).collect();
                 let found = names.iter().position(|name| name == target).and_then(|idx| u8::try_from(idx).ok());
                 if found.is_none() {
-                    let hint = wording::nearest_or_all(target, &names).unwrap_or_default();
+                    let hint = error_messages::nearest_or_all(target, &names).unwrap_or_default();
                     self.error_with(&format!("{path}.escalate"), format!("there is no stage `{target}` in this route"), hint);
                 }
                 // Leads out of the route, so that a slip in a name is not also blamed for going round.

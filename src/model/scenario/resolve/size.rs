@@ -1,9 +1,9 @@
 //! What is too much for one run, at the key that makes it so.
 
-use crate::scenario::demand::{Demand, MOST_IDEAS, MOST_MEMORY, MOST_TICKS, MOST_VALUES, Stream, in_bytes, in_digits};
 use crate::scenario::document::Document;
 use crate::scenario::file::ScenarioFile;
 use crate::scenario::problem::Problem;
+use crate::scenario::resource_demand::{Demand, MOST_IDEAS, MOST_MEMORY, MOST_TICKS, MOST_VALUES, Stream, in_bytes, in_digits};
 use crate::scenario::{Group, Scenario};
 
 /// The problem of a scenario that asks for more than one run may take; `None` if it does not.

@@ -70,7 +70,7 @@ impl Resolver<'_, '_> {
         // A key that could not be read may have been the one.
         if found.len() > 1 || found.is_empty() && self.complete {
             let count = if found.is_empty() { "none".to_owned() } else { found.len().to_string() };
-            let hint = format!("a stage decides by one of {}", crate::scenario::wording::list(MECHANISMS));
+            let hint = format!("a stage decides by one of {}", crate::scenario::error_messages::list(MECHANISMS));
             self.error_with(path, format!("expected one mechanism in a stage, found {count}"), hint);
         }
         found.into_iter().next()

@@ -13,7 +13,7 @@ use super::lines::Lines;
 use super::{Ledger, Parts};
 use crate::error::{Error, refusal};
 use crate::experiment::Progress;
-use crate::experiment::conduct::Watch;
+use crate::experiment::runner::Watch;
 use crate::folder::{Entries, Layout, RAW, RUNS, raw_header};
 use crate::plan::Job;
 use crate::plan::round::Round;

@@ -5,15 +5,15 @@
 //! ```
 
 mod bench;
-mod conduct;
 mod extend;
 mod lines;
 mod merge;
 mod parts;
 mod probe;
+mod runner;
 
 pub use bench::Bench;
-pub(super) use conduct::{Ledger, run_all};
-pub use conduct::{SweepRequest, SweepResults, sweep};
 pub use parts::{Parts, ensure_shards_of_current_model, refuse_other_numbers};
 pub use probe::{ENOUGH, Probe, probe};
+pub(super) use runner::{Ledger, run_all};
+pub use runner::{SweepRequest, SweepResults, sweep};

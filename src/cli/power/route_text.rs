@@ -1,10 +1,10 @@
 //! Power over the whole way, in words and as a table.
 
+use super::route_power::{Franchise, Player, WayPower, WholeWay};
 use super::sheet::INDICES;
-use super::whole::{Franchise, Player, WayPower, WholeWay};
 use super::words::{index, label};
-use crate::cli::figures::{aligned, header};
-use crate::cli::telling::{wrapped, wrapped_after};
+use crate::cli::number_format::{aligned, header};
+use crate::cli::trace_text::{wrapped, wrapped_after};
 use crate::power::{Estimate, Method};
 use crate::scenario::Scenario;
 use crate::story::words::{decisions, exact_money, list};

@@ -1,7 +1,7 @@
 //! The picture of what outcomes depend on.
 
 use super::words;
-use crate::cli::figures::{apart, behind, factor};
+use crate::cli::number_format::{apart, behind, factor};
 use crate::experiment::sensitivity::{Dependence, Sensitivity};
 use crate::export::{Beside, Chart, Influence, Picture, Ranking};
 use crate::metrics::name;

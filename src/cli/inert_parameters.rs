@@ -1,7 +1,7 @@
 //! `folkmoot check --dead`: which parameters move nothing?
 
-use super::conducting::{self, STOP};
-use super::figures::behind;
+use super::number_format::behind;
+use super::run_options::{self, STOP};
 use super::scenario::Edit;
 use super::{Failure, Output};
 use crate::experiment::dead::{Baseline, Liveness, Variation, vary_all};
@@ -19,8 +19,8 @@ const REPLICATES: u64 = 8;
 /// What is wrong with the scenario, and when nothing can be printed.
 pub fn dead(path: &Path, edits: &[Edit], json: bool) -> Result<ExitCode, Failure> {
     let scenario = super::scenario::load(path, edits)?;
-    conducting::begin();
-    let answers = vary_all(&Baseline::of_file(path, edits, REPLICATES)?, conducting::threads(None), &STOP)?;
+    run_options::begin();
+    let answers = vary_all(&Baseline::of_file(path, edits, REPLICATES)?, run_options::threads(None), &STOP)?;
     if STOP.load(Ordering::Relaxed) {
         return Err(Failure::interrupted("interrupted; nothing was written"));
     }

@@ -4,9 +4,9 @@
 //! Successive halving (Karnin, Koren and Somekh 2013), by thirds. That the best of each idea is kept is from MAP-Elites (Mouret and
 //! Clune 2015): without it a search refines variants of the second-best hole and loses the best.
 
-use super::dials::Gauge;
 use super::episode::Episode;
-use super::lab::{Halt, Lab};
+use super::evaluator::{Halt, Lab};
+use super::plan_parameters::Gauge;
 use super::space::Space;
 use super::{Goal, Plan, Terms};
 use folkmoot_base::dice::{Dice, Key, Purpose, Stream};

@@ -10,10 +10,10 @@
 //! only makes an attack a little dearer.
 
 use super::amendments::{self, Amendment};
-use super::dials::two_digits;
-use super::lab::{Halt, Lab, under_attack};
-use super::race::{Aim, Contender, FIRST_REPLICATE, Search};
-use super::remedies::{Burden, HELPS, Remedies, Remedy};
+use super::evaluator::{Halt, Lab, under_attack};
+use super::mitigations::{Burden, HELPS, Remedies, Remedy};
+use super::plan_parameters::two_digits;
+use super::successive_halving::{Aim, Contender, FIRST_REPLICATE, Search};
 use super::verdict::{Attack, Mean};
 use super::{Holes, Plan, Terms, plans_of};
 use crate::runs::{Ensemble, Run};

@@ -4,7 +4,7 @@
 //! A scenario that is too large is refused at the key that makes it so, before anything runs, and on every machine alike: what a machine
 //! has must not decide what is sound. What the machine at hand cannot hold is refused where runs are dealt out.
 
-use super::expectation::submitted_by;
+use super::expected_merit::submitted_by;
 use super::{Group, Length, Scenario};
 use crate::attack::Inflow;
 use folkmoot_base::units::{KindId, Ticks};

@@ -24,7 +24,7 @@ impl<'a> Case<'a> {
             None => "No single change clearly lowers what an adversary gets for its money".to_owned(),
         };
         let curve = |remedy: &Remedy| remedy.curve.iter().map(|(budget, damage)| [[*budget; 3], in_percent(*damage)]).collect();
-        let currency = crate::cli::figures::behind(", ", &self.scenario.currency);
+        let currency = crate::cli::number_format::behind(", ", &self.scenario.currency);
         let across = (format!("what the adversary lays out{currency}"), "");
         let note = "by the most harmful plan found for each budget, whether it pays or not".to_owned();
         self.picture(title, vec![Plane { heading: self.damage(), note, across, tracks: tracks(remedies, curve) }])

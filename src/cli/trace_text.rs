@@ -1,7 +1,7 @@
 //! The story of one run as `trace` and `replay --trace` tell it.
 
 use super::Failure;
-use super::conducting::quietly;
+use super::run_options::quietly;
 use crate::engine::Simulation;
 use crate::scenario::{Problem, Problems, Scenario};
 use crate::story::{Focus, Names, Teller, words};

@@ -1,7 +1,7 @@
 //! What every verb that runs things needs: threads, what to do about results, interruptions.
 
-use super::plots::{self, PlotsArgs};
-use super::{Failure, talk};
+use super::plot_option::{self, PlotsArgs};
+use super::{Failure, messages};
 use crate::error::Error;
 use crate::experiment::How;
 use crate::folder::{Counts, Format, Mode};
@@ -82,7 +82,7 @@ impl FolderArgs {
             format,
             raw: self.series == SeriesArg::Raw,
             mode,
-            plots: plots::chosen(),
+            plots: plot_option::chosen(),
             ..How::plainly(command, out)
         }
     }
@@ -164,15 +164,15 @@ pub fn gone() -> Failure {
 /// # Errors
 /// When the machine did not take them, which is told at last.
 pub fn complete(out: &Path, was_there: bool, runs: &Counts, undrawn: Option<Error>) -> Result<ExitCode, Failure> {
-    talk::say(&format!("{}: {}", if was_there { "already complete, nothing to do" } else { "results" }, out.display()));
+    messages::say(&format!("{}: {}", if was_there { "already complete, nothing to do" } else { "results" }, out.display()));
     match undrawn {
         None => {}
         Some(error @ Error::Io { .. }) => return Err(error.into()),
         // It would come out the same again.
-        Some(error @ Error::Picture(_)) => talk::say(&Failure::from(error).as_warning()),
+        Some(error @ Error::Picture(_)) => messages::say(&Failure::from(error).as_warning()),
         Some(error @ Error::Refused(_)) => {
             let warning = Failure::from(error).as_warning();
-            talk::say(&format!("{warning}; then repeat the command with `--resume` to draw the missing plots"));
+            messages::say(&format!("{warning}; then repeat the command with `--resume` to draw the missing plots"));
         }
     }
     Ok(ExitCode::from(if runs.failed() > 0 { 3 } else { 0 }))

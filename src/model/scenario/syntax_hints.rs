@@ -3,7 +3,7 @@
 //! The parser knows where it lost the thread, and seldom why. Here the line is looked at as a person would: a quote that a word
 //! processor turned, a colon for an equals sign, a text without quotes.
 
-use super::plain::{is_counted, plainly, without_unit};
+use super::ambiguous_numbers::{is_counted, plainly, without_unit};
 use std::ops::Range;
 
 /// A slip: where it is, what was expected and found, and what to write instead.

@@ -1,7 +1,7 @@
 //! `--dry-run`: what would be run, how long it would take and how much it would write.
 
 use super::words::settings;
-use crate::cli::figures::aligned;
+use crate::cli::number_format::aligned;
 use crate::cli::{Failure, Output};
 use crate::experiment::sweep::{ENOUGH, Probe, probe};
 use crate::plan::Plan;

@@ -1,7 +1,7 @@
 //! What the picture of a tornado is drawn from.
 
 use super::{Report, words};
-use crate::cli::figures::{apart, behind, factor, full};
+use crate::cli::number_format::{apart, behind, factor, full};
 use crate::experiment::tornado::{Direction, Outcome, Swing, SwingEnd};
 use crate::export::{self, BarEnd, Chart, Picture, Ranking};
 use crate::plan::called;

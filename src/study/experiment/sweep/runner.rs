@@ -5,7 +5,7 @@ use super::bench::Bench;
 use super::extend::{ELSEWHERE, extend};
 use super::merge::merge;
 use crate::error::{Error, refusal};
-use crate::experiment::conduct::Watch;
+use crate::experiment::runner::Watch;
 use crate::experiment::{Conclusion, How, Progress, stored};
 use crate::export::sweep::{self, SweepSummary};
 use crate::folder::{

@@ -1,7 +1,7 @@
 //! What verbs that read result folders have in common: which metrics are meant, which axes, and where results of theirs go.
 
-use super::figures::once;
-use super::{Failure, plots, talk};
+use super::number_format::once;
+use super::{Failure, messages, plot_option};
 use crate::error::Error;
 use crate::export::{Drawing, Plots};
 use crate::folder::{Delivery, Manifest, State, leave, refuse_old, refuse_results};
@@ -73,7 +73,7 @@ pub fn open(folder: &Path, worlds: &[String]) -> Result<Tables, Failure> {
     let tables = Tables::open(folder, worlds)?;
     if let Some(manifest) = Manifest::read(folder)?.filter(|manifest| !manifest.is_current_model()) {
         let (model, read, asked) = (manifest.describe_model(), tables.n_rows(), manifest.asked());
-        talk::say(&match manifest.status {
+        messages::say(&match manifest.status {
             State::Complete => format!("note: these are results of {model}"),
             _ => format!("warning: only {read} of {asked} runs are used; this build cannot finish results of {model}"),
         });
@@ -86,8 +86,8 @@ pub fn open(folder: &Path, worlds: &[String]) -> Result<Tables, Failure> {
 pub fn warn_of_changed(folder: &Path, tables: &Tables) {
     if !tables.about.changed.is_empty() {
         let (names, folder) = (tables.about.changed.join(", "), folder.to_string_lossy());
-        talk::say(&format!("warning: changed since it was written, and used as it is now: {names} in {folder}"));
-        talk::say(&format!("hint: `folkmoot verify {}` shows which rows differ", quoted(&folder)));
+        messages::say(&format!("warning: changed since it was written, and used as it is now: {names} in {folder}"));
+        messages::say(&format!("hint: `folkmoot verify {}` shows which rows differ", quoted(&folder)));
     }
 }
 
@@ -97,10 +97,10 @@ pub fn write<N: AsRef<str>>(folder: &Path, files: &[(N, Vec<u8>)], force: bool) 
     let Some(Delivery { written, kept, .. }) = left(folder, files, force) else { return false };
     let list = |paths: &[PathBuf]| paths.iter().map(|path| path.display().to_string()).collect::<Vec<String>>().join(", ");
     if !written.is_empty() {
-        talk::say(&format!("written: {}", list(&written)));
+        messages::say(&format!("written: {}", list(&written)));
     }
     if !kept.is_empty() {
-        talk::say(&format!("not overwritten: {}; `--force` replaces them", list(&kept)));
+        messages::say(&format!("not overwritten: {}; `--force` replaces them", list(&kept)));
     }
     true
 }
@@ -119,7 +119,7 @@ pub fn left<N: AsRef<str>>(folder: &Path, files: &[(N, Vec<u8>)], force: bool) -
                 Error::Picture(what) => what,
             };
             let (shown, copy) = (folder.display(), quoted(&folder.to_string_lossy()));
-            talk::say(&format!(
+            messages::say(&format!(
                 "warning: no tables or plots were written into {shown} ({why}); `cp -r {copy} COPY` makes a writable copy"
             ));
             None
@@ -153,7 +153,10 @@ pub fn refuse_taken(
 /// Says where files of somebody else are now.
 pub fn say_aside(paths: &[PathBuf]) {
     for path in paths {
-        talk::say(&format!("kept: {}, a file that was in the way and that Folkmoot did not write in this form", path.display()));
+        messages::say(&format!(
+            "kept: {}, a file that was in the way and that Folkmoot did not write in this form",
+            path.display()
+        ));
     }
 }
 
@@ -161,11 +164,11 @@ pub fn say_aside(paths: &[PathBuf]) {
 pub fn picture(stem: &str, drawn: Result<Drawing, Error>) -> Vec<(String, Vec<u8>)> {
     let files = drawn.and_then(|drawing| {
         // An empty file removes the one from an earlier run.
-        let png = if plots::chosen() == Plots::All { drawing.png()? } else { Vec::new() };
+        let png = if plot_option::chosen() == Plots::All { drawing.png()? } else { Vec::new() };
         Ok(vec![(format!("{stem}.svg"), drawing.svg()), (format!("{stem}.png"), png)])
     });
     files.unwrap_or_else(|error| {
-        talk::say(&Failure::from(error).as_warning());
+        messages::say(&Failure::from(error).as_warning());
         Vec::new()
     })
 }

@@ -9,7 +9,7 @@
 
 use super::words;
 use crate::cli::discover::{self, Condition};
-use crate::cli::{Failure, plot, plots, sensitivity, summarize, talk, usual};
+use crate::cli::{Failure, messages, plot, plot_option, sensitivity, summarize, usual};
 use crate::experiment::sweep::SweepResults;
 use crate::export::Plots;
 use crate::export::survey::SAMPLED;
@@ -59,7 +59,7 @@ pub fn tell(
         _ => None,
     };
     let over_time = (!plan.dated.is_empty() && told.settings.len() <= PANELS).then_some(Kind::Time);
-    for kind in picture.into_iter().chain(over_time).filter(|_| plots::chosen() != Plots::None) {
+    for kind in picture.into_iter().chain(over_time).filter(|_| plot_option::chosen() != Plots::None) {
         plot::run(&usual(["--kind", kind.word()], folder)).map(drop).or_else(only_said)?;
     }
     let mut texts = Vec::new();
@@ -75,7 +75,7 @@ pub fn tell(
 /// A request that these runs do not answer is no failure of the sweep, which is whole; a machine that fails is.
 fn only_said(failure: Failure) -> Result<(), Failure> {
     if failure.is_wrong_request() {
-        talk::say_rendered(&failure.as_warning());
+        messages::say_rendered(&failure.as_warning());
         return Ok(());
     }
     Err(failure)

@@ -5,7 +5,7 @@
 
 use super::pilot::Observations;
 use super::reach::ways;
-use super::venue::Venue;
+use super::stage_context::Venue;
 use crate::control::{CostBand, bands};
 use crate::scenario::{Distribution, Scenario};
 use folkmoot_base::rules::Next;

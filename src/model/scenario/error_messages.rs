@@ -1,6 +1,6 @@
 //! The reader's messages in the words of this project: place first, value found and what was expected, one way out.
 
-use super::plain::{has_two_meanings, plainly, without_unit};
+use super::ambiguous_numbers::{has_two_meanings, plainly, without_unit};
 
 /// The message of a deserialiser, reworded, and a way out if there is one. Our own messages carry it on a second line.
 pub fn reworded(message: &str) -> (String, Option<String>) {
