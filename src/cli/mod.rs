@@ -3,61 +3,48 @@
 //! Exit codes: 0 all went well, 1 it failed, 2 the request was wrong, 3 some runs failed and the rest are complete,
 //! 4 a limit of `stress --gate` is not met, 130 interrupted and can be taken up again.
 
+mod arguments;
 mod brief;
 mod check;
-mod command_line;
 mod compare;
 mod completions;
 mod discover;
 mod explain;
-mod failure;
-mod finding;
-mod help;
 mod inert_parameters;
 mod key_examples;
 mod man;
 mod merge;
-mod messages;
 mod metrics;
 mod new;
-mod number_format;
-mod output;
 mod plot;
-mod plot_option;
 pub mod power;
-mod progress;
 mod replay;
-mod result_folders;
-mod rule_effect;
+mod reports;
 mod rules;
 mod run;
-mod run_options;
-mod scenario;
 mod sensitivity;
 mod shipped;
-mod signals;
-mod stages;
 mod stress;
 mod summarize;
 mod sweep;
+mod terminal;
 mod trace;
-mod trace_text;
-mod usage_errors;
 mod validate;
-mod variant;
 mod verify;
-mod words;
 
 use crate::folder::{BUILD, Build};
 use crate::runs::MODEL_VERSION;
+use arguments::{command_line, help, plot_option, result_folders, run_options, scenario, usage_errors, variant};
 use clap::error::ErrorKind;
 use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 use failure::Failure;
 use output::Output;
+use reports::{finding, number_format, rule_effect, stages, trace_text, words};
 use std::ffi::OsString;
 use std::path::Path;
 use std::process::ExitCode;
 use std::sync::LazyLock;
+use terminal::{failure, messages, output, progress, signals};
 
 const EXAMPLES: &str = "\
 Start here:

@@ -3,44 +3,29 @@
 //! This file is what the scenario *means*: units are resolved, names are ids, defaults are filled in, nothing is left to check.
 //! How it is written, and where it is wrong, is the business of the other files here.
 
-mod ambiguous_numbers;
 mod archetype;
-mod catalogue;
-mod cost_limits;
-mod document;
-mod error_messages;
-pub(crate) mod expected_merit;
+mod diagnostics;
+mod estimates;
 mod file;
-mod key_examples;
-mod later_keys;
 pub(crate) mod load;
-mod parameter;
+mod parameters;
 mod preset;
 mod prices;
-mod problem;
-mod provenance;
 mod quantity;
 mod queries;
-mod read;
 mod register;
 #[doc(hidden)]
 pub mod report;
 mod resolve;
-mod resource_demand;
-mod retired;
-mod schema;
-mod set;
-mod syntax_hints;
+mod syntax;
 mod table;
-mod variations;
-mod write;
 
-mod longest_route;
 mod organisation;
-pub(crate) mod outlook;
-mod timing;
 
 pub use catalogue::{CATALOGUE, PLACEHOLDERS, Term, inline};
+use diagnostics::{ambiguous_numbers, error_messages, key_examples, problem, syntax_hints};
+pub(crate) use estimates::{expected_merit, outlook};
+use estimates::{resource_demand, timing};
 pub use file::adversary::{AdversaryFile, InsidersFile};
 pub use folkmoot_base::dice::Distribution;
 pub use organisation::{
@@ -48,6 +33,7 @@ pub use organisation::{
 };
 pub use outlook::Outlook;
 pub use parameter::Parameter;
+use parameters::{catalogue, parameter, provenance, schema, variations};
 pub use preset::{PRESETS, Preset};
 pub use prices::{Price, Prices};
 pub use problem::{Problem, Problems, Severity};
@@ -58,6 +44,7 @@ pub use resolve::rounded_down;
 pub use resource_demand::{Demand, MOST_MEMORY, MOST_RUNS, MOST_TICKS};
 pub use schema::json_schema;
 pub use set::{NONE, UNCHANGED};
+use syntax::{document, later_keys, read, retired, set, write};
 pub use timing::Timing;
 pub use variations::{Knob, NO_RUN_READS, knobs, places};
 

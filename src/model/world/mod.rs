@@ -21,7 +21,6 @@ mod actions;
 mod adversary;
 mod attention;
 mod build;
-mod capture;
 mod columns;
 mod decisions;
 mod invariants;
@@ -103,7 +102,7 @@ pub struct World<'s> {
     exits: members::exits::Exits,
 
     // The adversary.
-    watch: capture::Watch,
+    watch: adversary::capture::Watch,
     plot: adversary::Plot,
 }
 

@@ -2,6 +2,7 @@
 //!
 #![doc = include_str!("../../odd/adversary.md")]
 
+pub(super) mod capture;
 mod ledger;
 mod market;
 mod outlook;

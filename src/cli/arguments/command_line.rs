@@ -1,0 +1,47 @@
+//! Lines to paste: the command that gives the same again.
+
+use crate::cli::scenario::Edit;
+use crate::text::quoted;
+use std::fmt::Display;
+use std::path::Path;
+
+/// A command, each of its words as a shell takes it.
+pub struct Line(pub String);
+
+impl Line {
+    /// `folkmoot VERB`.
+    pub fn of(verb: &str) -> Line {
+        Line(format!("folkmoot {verb}"))
+    }
+
+    /// With these words behind it.
+    pub fn words<W: Display>(mut self, words: impl IntoIterator<Item = W>) -> Line {
+        words.into_iter().for_each(|word| self.0 += &format!(" {}", quoted(&word.to_string())));
+        self
+    }
+
+    /// With an option, once for each value.
+    pub fn option<V: Display>(self, name: &str, values: impl IntoIterator<Item = V>) -> Line {
+        values.into_iter().fold(self, |line, value| Line(format!("{} {name}", line.0)).words([value]))
+    }
+
+    /// With an option that takes all values at once, with commas between them; without any, it is left out.
+    pub fn list(self, name: &str, values: &[String]) -> Line {
+        self.option(name, Some(values.join(",")).filter(|_| !values.is_empty()))
+    }
+
+    /// With a flag, if it is set.
+    pub fn flag(self, name: &str, is_set: bool) -> Line {
+        if is_set { Line(format!("{} {name}", self.0)) } else { self }
+    }
+
+    /// With the folder for results, if it was said.
+    pub fn out(self, folder: Option<&Path>) -> Line {
+        self.option("--out", folder.map(Path::display))
+    }
+
+    /// With edits of the scenario.
+    pub fn sets<'e>(self, edits: impl IntoIterator<Item = &'e Edit>) -> Line {
+        self.option("--set", edits.into_iter().map(|(path, value)| format!("{path}={value}")))
+    }
+}

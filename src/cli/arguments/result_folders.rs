@@ -1,0 +1,174 @@
+//! What verbs that read result folders have in common: which metrics are meant, which axes, and where results of theirs go.
+
+use crate::cli::number_format::once;
+use crate::cli::{Failure, messages, plot_option};
+use crate::error::Error;
+use crate::export::{Drawing, Plots};
+use crate::folder::{Delivery, Manifest, State, leave, refuse_old, refuse_results};
+use crate::metrics::Better;
+use crate::plan::REPORTED;
+use crate::scenario::nearest_or_all;
+use crate::tables::Tables;
+use crate::text::quoted;
+use std::path::{Path, PathBuf};
+
+/// Where results of this name lie if nobody says otherwise: what pictures call their folder, wherever it is.
+pub fn usual_folder(name: &str) -> String {
+    format!("output/{name}")
+}
+
+/// The numbers of the metrics asked for; `all` stands for all of them. None asked for: those that the experiment reports, else
+/// the usual ones, else the first few that have a better side.
+///
+/// # Errors
+/// When one is not there.
+pub fn metrics(tables: &Tables, asked: &[String]) -> Result<Vec<usize>, Failure> {
+    if asked.iter().any(|id| id == "all") {
+        return Ok((0..tables.metrics.len()).collect());
+    }
+    let found = asked.iter().map(|id| metric(tables, "--metric", id)).collect::<Result<Vec<usize>, Failure>>()?;
+    let known = |ids: &[&str]| ids.iter().filter_map(|id| tables.metric(id)).collect::<Vec<usize>>();
+    let reported: Vec<&str> = tables.about.reported.iter().map(String::as_str).collect();
+    let directed = || (0..tables.metrics.len()).filter(|&metric| tables.metrics[metric].better != Better::Neither).take(4);
+    let any = || (0..tables.metrics.len()).take(4);
+    let choices = [once(found), known(&reported), known(&REPORTED), directed().collect(), any().collect()];
+    choices.into_iter().find(|metrics| !metrics.is_empty()).ok_or_else(|| {
+        Failure::wrong("runs.csv", "no column of numbers", "at least one metric", "`folkmoot metrics` lists what can be measured")
+    })
+}
+
+/// The number of a metric.
+///
+/// # Errors
+/// When it is not there, with what may have been meant; and when it is a column of words, with the first of them.
+pub fn metric(tables: &Tables, place: &str, id: &str) -> Result<usize, Failure> {
+    if let Some(metric) = tables.metric(id) {
+        return Ok(metric);
+    }
+    let is_axis = tables.axes.iter().any(|axis| axis.path == id);
+    if !is_axis {
+        tables.refuse_words(id)?;
+    }
+    let known: Vec<&str> = tables.metrics.iter().map(|metric| metric.id.as_str()).collect();
+    let near = nearest_or_all(id, &known).filter(|hint| hint.starts_with("did"));
+    let hint = near.unwrap_or_else(|| "the header of `runs.csv` lists them; `folkmoot metrics` defines them".to_owned());
+    let found = if is_axis { format!("the axis `{id}`") } else { format!("`{id}`") };
+    Err(Failure::wrong(place, &found, "a metric in the result tables", &hint))
+}
+
+/// The numbers of the axes asked for.
+///
+/// # Errors
+/// When one is not there, or its name stands for several.
+pub fn axes(tables: &Tables, place: &str, asked: &[String]) -> Result<Vec<usize>, Failure> {
+    let axis = |word: &String| tables.axis(word).ok_or_else(|| tables.no_axis(place, word));
+    Ok(once(asked.iter().map(axis).collect::<Result<Vec<usize>, Error>>()?))
+}
+
+/// Opens the tables of a folder, and says so if somebody changed them: what follows is then what they say now.
+///
+/// # Errors
+/// As [`Tables::open`].
+pub fn open(folder: &Path, worlds: &[String]) -> Result<Tables, Failure> {
+    let tables = Tables::open(folder, worlds)?;
+    if let Some(manifest) = Manifest::read(folder)?.filter(|manifest| !manifest.is_current_model()) {
+        let (model, read, asked) = (manifest.describe_model(), tables.n_rows(), manifest.asked());
+        messages::say(&match manifest.status {
+            State::Complete => format!("note: these are results of {model}"),
+            _ => format!("warning: only {read} of {asked} runs are used; this build cannot finish results of {model}"),
+        });
+    }
+    warn_of_changed(folder, &tables);
+    Ok(tables)
+}
+
+/// Says which tables are not as they were written.
+pub fn warn_of_changed(folder: &Path, tables: &Tables) {
+    if !tables.about.changed.is_empty() {
+        let (names, folder) = (tables.about.changed.join(", "), folder.to_string_lossy());
+        messages::say(&format!("warning: changed since it was written, and used as it is now: {names} in {folder}"));
+        messages::say(&format!("hint: `folkmoot verify {}` shows which rows differ", quoted(&folder)));
+    }
+}
+
+/// Leaves files that are made from results beside them, and tells which, and which had been there. An answer does not wait for them:
+/// where they cannot be written, that is said too. Gives whether they could.
+pub fn write<N: AsRef<str>>(folder: &Path, files: &[(N, Vec<u8>)], force: bool) -> bool {
+    let Some(Delivery { written, kept, .. }) = left(folder, files, force) else { return false };
+    let list = |paths: &[PathBuf]| paths.iter().map(|path| path.display().to_string()).collect::<Vec<String>>().join(", ");
+    if !written.is_empty() {
+        messages::say(&format!("written: {}", list(&written)));
+    }
+    if !kept.is_empty() {
+        messages::say(&format!("not overwritten: {}; `--force` replaces them", list(&kept)));
+    }
+    true
+}
+
+/// The same without a word of what went well.
+pub fn left<N: AsRef<str>>(folder: &Path, files: &[(N, Vec<u8>)], force: bool) -> Option<Delivery> {
+    match leave(folder, files, force) {
+        Ok(left) => {
+            say_aside(&left.aside);
+            Some(left)
+        }
+        Err(error) => {
+            let why = match error {
+                Error::Io { source, .. } => source.to_string(),
+                Error::Refused(refusal) => format!("found {}", refusal.found),
+                Error::Picture(what) => what,
+            };
+            let (shown, copy) = (folder.display(), quoted(&folder.to_string_lossy()));
+            messages::say(&format!(
+                "warning: no tables or plots were written into {shown} ({why}); `cp -r {copy} COPY` makes a writable copy"
+            ));
+            None
+        }
+    }
+}
+
+/// Refuses a folder with results before anything runs, and one with a beginning that nobody asked to go on with.
+///
+/// # Errors
+/// When a run or a sweep has its results there, and when one of the files is there and neither `--force` nor, for a beginning,
+/// `--resume` is given.
+pub fn refuse_taken(
+    folder: &Path,
+    (checkpoint, noun): (&str, &str),
+    files: &[&str],
+    force: bool,
+    resume: bool,
+) -> Result<(), Failure> {
+    refuse_results(folder)?;
+    let beginning = folder.join(checkpoint);
+    if beginning.exists() && !resume && !force {
+        let hint = "`--resume` continues it, `--force` replaces it, `--out DIR` writes elsewhere";
+        return Err(Failure::wrong(&beginning.display().to_string(), &format!("an unfinished {noun}"), "a new folder", hint));
+    }
+    // Tables beside a beginning are half of what its end was writing.
+    let (may_go, hint) = (force || beginning.exists(), "`--force` replaces it, `--out DIR` writes elsewhere");
+    Ok(files.iter().try_for_each(|name| refuse_old(&folder.join(name), may_go, hint))?)
+}
+
+/// Says where files of somebody else are now.
+pub fn say_aside(paths: &[PathBuf]) {
+    for path in paths {
+        messages::say(&format!(
+            "kept: {}, a file that was in the way and that Folkmoot did not write in this form",
+            path.display()
+        ));
+    }
+}
+
+/// A picture as files: SVG, and PNG unless `--plots svg` is given. No answer waits for it: why it cannot be drawn is only said.
+pub fn picture(stem: &str, drawn: Result<Drawing, Error>) -> Vec<(String, Vec<u8>)> {
+    let files = drawn.and_then(|drawing| {
+        // An empty file removes the one from an earlier run.
+        let png = if plot_option::chosen() == Plots::All { drawing.png()? } else { Vec::new() };
+        Ok(vec![(format!("{stem}.svg"), drawing.svg()), (format!("{stem}.png"), png)])
+    });
+    files.unwrap_or_else(|error| {
+        messages::say(&Failure::from(error).as_warning());
+        Vec::new()
+    })
+}

@@ -1,0 +1,189 @@
+//! What every verb that runs things needs: threads, what to do about results, interruptions.
+
+use crate::cli::plot_option::{self, PlotsArgs};
+use crate::cli::{Failure, messages};
+use crate::error::Error;
+use crate::experiment::How;
+use crate::folder::{Counts, Format, Mode};
+use std::num::NonZeroUsize;
+use std::path::Path;
+use std::process::ExitCode;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::time::Duration;
+
+pub use crate::cli::signals::STOP;
+
+/// Threads as asked for; else as many as Slurm gave the task, which nothing else may hold it to; else one per core. More than there are
+/// cores would wait for each other.
+pub fn threads(asked: Option<NonZeroUsize>) -> usize {
+    let cores = std::thread::available_parallelism().ok();
+    let threads = asked.or_else(given_by_slurm).or(cores).map_or(1, usize::from);
+    cores.map_or(threads, |cores| threads.min(cores.into()))
+}
+
+#[expect(clippy::disallowed_methods, reason = "threads change no result")]
+fn given_by_slurm() -> Option<NonZeroUsize> {
+    std::env::var("SLURM_CPUS_PER_TASK").ok()?.parse().ok()
+}
+
+/// How tables are written.
+#[derive(Clone, Copy, Debug, Default, clap::ValueEnum)]
+pub enum FormatArg {
+    /// As CSV
+    #[default]
+    Csv,
+    /// As CSV and as Parquet
+    Parquet,
+}
+
+/// How the values at reporting dates are kept.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, clap::ValueEnum)]
+enum SeriesArg {
+    /// Their distribution over runs, in series.csv
+    #[default]
+    Spread,
+    /// Also the values of every run, in series_raw.csv; writing it may take longer than the runs
+    Raw,
+}
+
+/// How a result folder is filled; the same for every verb that fills one.
+#[derive(clap::Args)]
+pub struct FolderArgs {
+    /// Table format: CSV only, or CSV and Parquet
+    #[arg(long, value_enum, default_value_t)]
+    pub format: FormatArg,
+    /// Which time series to write
+    #[arg(long, value_enum, default_value_t)]
+    series: SeriesArg,
+    #[command(flatten)]
+    pub plots: PlotsArgs,
+    /// Continue from the results already in the folder
+    #[arg(long, conflicts_with = "force")]
+    pub resume: bool,
+    /// Replace the results in the folder
+    #[arg(long)]
+    pub force: bool,
+}
+
+impl FolderArgs {
+    /// With all cores, for as long as it takes.
+    pub fn how<'a>(&self, command: &'a str, out: &'a Path) -> How<'a> {
+        let mode = match (self.resume, self.force) {
+            (true, _) => Mode::Resume,
+            (_, true) => Mode::Force,
+            _ => Mode::Fresh,
+        };
+        let format = match self.format {
+            FormatArg::Csv => Format::Csv,
+            FormatArg::Parquet => Format::Parquet,
+        };
+        How {
+            threads: threads(None),
+            format,
+            raw: self.series == SeriesArg::Raw,
+            mode,
+            plots: plot_option::chosen(),
+            ..How::plainly(command, out)
+        }
+    }
+}
+
+/// Who runs, and for how long.
+#[derive(clap::Args)]
+pub struct WorkArgs {
+    /// Number of threads; results do not depend on it [default: one per core]
+    #[arg(long, value_name = "T")]
+    pub threads: Option<NonZeroUsize>,
+    /// Time limit per run; a run that exceeds it gets a row without values [default: no limit]
+    #[arg(long, value_name = "SECONDS", value_parser = seconds)]
+    pub time_limit: Option<Duration>,
+    #[command(flatten)]
+    pub filling: FolderArgs,
+}
+
+impl WorkArgs {
+    /// All that it says.
+    pub fn how<'a>(&self, command: &'a str, out: &'a Path) -> How<'a> {
+        How { threads: self.threads(), limit: self.time_limit, ..self.filling.how(command, out) }
+    }
+
+    /// Threads as asked for, or one per core.
+    pub fn threads(&self) -> usize {
+        threads(self.threads)
+    }
+}
+
+/// Gets ready to run.
+pub fn begin() {
+    crate::cli::signals::listen();
+    keep_failed_runs_quiet();
+}
+
+/// A replicate that panics is a row with a status; its message is told at the end, not in the middle of the bar.
+pub fn keep_failed_runs_quiet() {
+    let usual = std::panic::take_hook();
+    std::panic::set_hook(Box::new(move |info| {
+        let expected = QUIET.load(Ordering::Relaxed) || std::thread::current().name() == Some("replicate");
+        if !expected {
+            usual(info);
+        }
+    }));
+}
+
+/// Whether a panic would be an answer.
+static QUIET: AtomicBool = AtomicBool::new(false);
+
+/// Does a piece of a run on this thread.
+///
+/// # Errors
+/// What the panic said, if it broke an invariant.
+pub fn quietly<T>(piece: impl FnOnce() -> T) -> Result<T, String> {
+    QUIET.store(true, Ordering::Relaxed);
+    let done = std::panic::catch_unwind(std::panic::AssertUnwindSafe(piece));
+    QUIET.store(false, Ordering::Relaxed);
+    done.map_err(|payload| crate::runs::said(payload.as_ref()))
+}
+
+/// How to go on after an interruption.
+pub fn way_on(force: bool) -> String {
+    format!("to continue, repeat the command with `--resume`{}", if force { " instead of `--force`" } else { "" })
+}
+
+/// An interruption after which `there` runs of so many are kept, and how to go on.
+pub fn interrupted(there: u64, of: &str, out: &Path, hint: &str) -> Failure {
+    Failure::interrupted(&format!("interrupted after {there} of {of}, which are kept in {}\nhint: {hint}", out.display()))
+}
+
+/// The same where nothing is kept.
+pub fn gone() -> Failure {
+    Failure::interrupted("interrupted; nothing was written")
+}
+
+/// Says where results are, and why pictures are missing, if any are: numbers and tables are there, and did not wait for them.
+///
+/// # Errors
+/// When the machine did not take them, which is told at last.
+pub fn complete(out: &Path, was_there: bool, runs: &Counts, undrawn: Option<Error>) -> Result<ExitCode, Failure> {
+    messages::say(&format!("{}: {}", if was_there { "already complete, nothing to do" } else { "results" }, out.display()));
+    match undrawn {
+        None => {}
+        Some(error @ Error::Io { .. }) => return Err(error.into()),
+        // It would come out the same again.
+        Some(error @ Error::Picture(_)) => messages::say(&Failure::from(error).as_warning()),
+        Some(error @ Error::Refused(_)) => {
+            let warning = Failure::from(error).as_warning();
+            messages::say(&format!("{warning}; then repeat the command with `--resume` to draw the missing plots"));
+        }
+    }
+    Ok(ExitCode::from(if runs.failed() > 0 { 3 } else { 0 }))
+}
+
+/// Reads seconds for `--time-limit`.
+///
+/// # Errors
+/// In words, when it is no length of time.
+pub fn seconds(text: &str) -> Result<Duration, String> {
+    let seconds = text.parse::<f64>().ok().filter(|seconds| *seconds > 0.0);
+    let limit = seconds.and_then(|seconds| Duration::try_from_secs_f64(seconds).ok());
+    limit.ok_or_else(|| "expected seconds above 0, such as `30`".to_owned())
+}

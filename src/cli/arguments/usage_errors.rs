@@ -1,0 +1,108 @@
+//! A command line that makes no sense, in the words of every other message: what was expected, what was found, one way out.
+
+use crate::cli::Failure;
+use clap::error::{ContextKind, ContextValue, ErrorKind};
+
+/// Verbs, and what people who look for them call them.
+const VERBS: [(&str, &str); 8] = [
+    ("run", "simulate sim start exec execute go"),
+    ("new", "init create example list"),
+    ("check", "lint test"),
+    ("sweep", "experiment grid"),
+    ("summarize", "analyse analyze report results"),
+    ("plot", "graph chart"),
+    ("trace", "story"),
+    ("compare", "diff"),
+];
+
+/// The words for it; `verb` is the first word of the line.
+pub fn failure(error: &clap::Error, verb: Option<&str>) -> Failure {
+    let part = |kind: ContextKind| error.get(kind).map(told).filter(|text| !text.is_empty());
+    let argument = part(ContextKind::InvalidArg).unwrap_or_default();
+    let help = match verb {
+        Some(verb) => format!("see `folkmoot {verb} --help`"),
+        None => "see `folkmoot --help`".to_owned(),
+    };
+    let line = |found: &str, expected: &str, hint: &str| Failure::wrong("the command line", found, expected, hint);
+    match error.kind() {
+        ErrorKind::InvalidSubcommand => no_verb(&part(ContextKind::InvalidSubcommand).unwrap_or_default()),
+        ErrorKind::UnknownArgument if argument.starts_with('-') && argument.parse::<f64>().is_ok() => {
+            line(&format!("`{argument}`"), "a number of at least 0", "no option takes a negative number")
+        }
+        ErrorKind::UnknownArgument if argument.ends_with(".toml") => {
+            let hint = "give one file at a time; `folkmoot compare a.toml b.toml` takes several scenarios";
+            line(&format!("`{argument}`"), "no more files", hint)
+        }
+        ErrorKind::UnknownArgument if argument.starts_with('-') => {
+            let near = part(ContextKind::SuggestedArg).map(|near| format!("did you mean `{near}`?"));
+            Failure::unknown("option", &argument, &near.unwrap_or(help))
+        }
+        ErrorKind::UnknownArgument => {
+            let hint = "put a value that contains spaces in quotes, as in `--set 'horizon=2 years'`";
+            line(&format!("`{argument}`"), "no more arguments", hint)
+        }
+        ErrorKind::MissingRequiredArgument => line("none", &format!("`{argument}`"), &usage(&part(ContextKind::Usage), help)),
+        ErrorKind::ArgumentConflict => {
+            let other = part(ContextKind::PriorArg).unwrap_or_else(|| "another option".to_owned());
+            let found = if other == argument { "it twice".to_owned() } else { format!("it together with `{other}`") };
+            Failure::wrong(&argument, &found, &format!("`{argument}` on its own"), "remove one of the two")
+        }
+        ErrorKind::InvalidValue | ErrorKind::ValueValidation | ErrorKind::TooManyValues => value(error, &argument, help),
+        _ => {
+            let text = error.to_string();
+            line(text.lines().next().unwrap_or_default().trim_start_matches("error: "), "a valid command line", &help)
+        }
+    }
+}
+
+/// The first word is no verb: it may be a file, or what another program calls the verb.
+fn no_verb(word: &str) -> Failure {
+    let called = word.to_lowercase();
+    let hint = match VERBS.iter().find(|(_, others)| others.split(' ').any(|other| other == called)) {
+        _ if word.ends_with(".toml") => format!("`folkmoot run {word}` runs a scenario, `folkmoot sweep {word}` an experiment"),
+        Some((verb, _)) => format!("`folkmoot {verb}` does that"),
+        None => {
+            let verbs = <crate::cli::CommandLine as clap::CommandFactory>::command();
+            let verbs: Vec<String> = verbs.get_subcommands().map(|verb| verb.get_name().to_owned()).collect();
+            let verbs: Vec<&str> = verbs.iter().map(String::as_str).collect();
+            crate::scenario::nearest_or_all(word, &verbs).unwrap_or_default()
+        }
+    };
+    Failure::unknown("command", word, &hint)
+}
+
+/// A value that an option does not take.
+fn value(error: &clap::Error, argument: &str, help: String) -> Failure {
+    let part = |kind: ContextKind| error.get(kind).map(told).filter(|text| !text.is_empty());
+    let found = part(ContextKind::InvalidValue).map_or_else(|| "none".to_owned(), |value| format!("`{value}`"));
+    let source = std::error::Error::source(error).map(ToString::to_string).unwrap_or_default();
+    let expected = match (part(ContextKind::ValidValue), source.strip_prefix("expected ")) {
+        (Some(values), _) => format!("one of `{values}`"),
+        (None, Some(expected)) => expected.to_owned(),
+        (None, None) if source.contains("digit") || source.contains("number") => "a whole number".to_owned(),
+        (None, None) if source.contains("not in") => source.rsplit("not in ").next().map_or(source.clone(), in_words),
+        (None, None) => "a value".to_owned(),
+    };
+    Failure::wrong(argument, &found, &expected, &help)
+}
+
+/// A range of whole numbers, `1..` or `1..=9`.
+fn in_words(range: &str) -> String {
+    match range.split_once("..") {
+        Some((low, "" | "=18446744073709551615")) => format!("a whole number from {low}"),
+        Some((low, high)) => format!("a whole number from {low} to {}", high.trim_start_matches('=')),
+        None => format!("a number in {range}"),
+    }
+}
+
+fn usage(usage: &Option<String>, otherwise: String) -> String {
+    let line = usage.as_ref().and_then(|text| text.lines().find_map(|line| line.trim().strip_prefix("Usage: ")));
+    line.map_or(otherwise, |line| format!("write `{line}`"))
+}
+
+fn told(value: &ContextValue) -> String {
+    match value {
+        ContextValue::Strings(values) => values.join("`, `"),
+        other => other.to_string(),
+    }
+}

@@ -1,0 +1,188 @@
+//! What settings do to a metric, in one sentence: which is best and how surely, and what lies at the other end.
+
+use crate::cli::number_format::{full, value};
+use crate::export::survey::in_common;
+use crate::metrics::{Better, Unit};
+use crate::stats::{Interval, Method, Sight, Summary};
+use crate::tables::Measure;
+
+/// A metric at all settings.
+pub struct Evidence<'f> {
+    /// What it is.
+    pub measure: &'f Measure,
+    /// One per setting.
+    pub sights: &'f [Sight],
+    /// By setting: runs with a value of the metric, and all that did not fail.
+    pub runs: &'f [[usize; 2]],
+    /// Names of the levers.
+    pub levers: &'f [&'f str],
+    /// Their values as people read them, by setting.
+    pub settings: &'f [Vec<String>],
+}
+
+impl Evidence<'_> {
+    /// A setting in words.
+    fn words(&self, setting: usize) -> String {
+        let parts = self.levers.iter().zip(&self.settings[setting]);
+        parts.map(|(name, cell)| format!("{name} = {cell}")).collect::<Vec<String>>().join(", ")
+    }
+
+    /// The mean of a setting, and of how many runs it is where not all have a value.
+    fn mean(&self, setting: usize) -> String {
+        let Some(summary) = self.sights[setting].summary else { return "no value".to_owned() };
+        let [known, all] = self.runs[setting];
+        let part = if known < all { format!(" in {known} of {all} runs") } else { String::new() };
+        format!("{}{}{part}", full(self.measure.unit, summary.mean), bracket(self.measure.unit, summary.interval))
+    }
+
+    /// The settings with the least and the largest mean; `None` where no run has a value.
+    fn ends(&self) -> Option<[(usize, Summary); 2]> {
+        let means = || self.sights.iter().enumerate().filter_map(|(setting, sight)| Some((setting, sight.summary?)));
+        let by_mean = |a: &(usize, Summary), b: &(usize, Summary)| a.1.mean.total_cmp(&b.1.mean);
+        Some([means().min_by(by_mean)?, means().max_by(by_mean)?])
+    }
+}
+
+/// What to mind where only some runs have a value of a metric; `more` says more of how many. `None` where all have one.
+pub fn missing(id: &str, [known, all]: [usize; 2], more: &str) -> Option<String> {
+    let mind = "the result describes only those runs, which may not be typical";
+    (known < all).then(|| format!("{id} has a value in {known} of {all} runs{more}: {mind}"))
+}
+
+/// Shares of runs with a value up to which settings are alike.
+const ALIKE: f64 = 0.1;
+
+/// The same of a metric at all settings, with the two that differ most where they differ a lot.
+pub fn warning(found: &Evidence) -> Option<String> {
+    let share = |setting: &usize| found.runs[*setting][0] as f64 / found.runs[*setting][1].max(1) as f64;
+    let by_share = |a: &usize, b: &usize| share(a).total_cmp(&share(b));
+    let (least, most) = ((0..found.runs.len()).min_by(by_share)?, (0..found.runs.len()).max_by(by_share)?);
+    let of = |setting: usize| format!("{} of {} with {}", found.runs[setting][0], found.runs[setting][1], found.words(setting));
+    let differ = share(&most) - share(&least) > ALIKE;
+    let more = if differ { format!(" ({}, {})", of(least), of(most)) } else { String::new() };
+    missing(&found.measure.id, [0, 1].map(|which| found.runs.iter().map(|runs| runs[which]).sum()), &more)
+}
+
+/// The sentence, and what to mind, a line each.
+pub fn lines(found: &Evidence) -> String {
+    let warning = warning(found).map_or_else(String::new, |warning| format!("warning: {warning}\n"));
+    format!("{}\n{warning}", sentence(found))
+}
+
+/// Whether some setting has runs enough to be told from another.
+pub fn can_be_told(sights: &[Sight]) -> bool {
+    sights.len() > 1 && sights.iter().filter_map(|sight| sight.summary).any(|summary| summary.n > 1)
+}
+
+/// What settings do to the metric.
+fn sentence(found: &Evidence) -> String {
+    let (Measure { id, unit, better, .. }, n) = (found.measure, found.sights.len());
+    let Some(ends) = found.ends() else { return format!("{id}: no run has a value.") };
+    if n == 1 {
+        return format!("{id}: {}.", found.mean(0));
+    }
+    let spread = || {
+        let [low, high] = ends.map(|(setting, _)| format!("{} with {}", found.mean(setting), found.words(setting)));
+        format!("{id}: from {low} to {high}.")
+    };
+    if !can_be_told(found.sights) {
+        return spread() + " One run per setting is too few to test differences.";
+    }
+    let Some(best) = found.sights.iter().position(|sight| sight.best) else { return spread() };
+    if found.sights.iter().filter(|sight| sight.summary.is_some()).count() == 1 {
+        return format!("{id}: {} with {}; the other settings have no value.", found.mean(best), found.words(best));
+    }
+    let all_best = found.sights.iter().filter(|sight| sight.best || sight.rivals).count();
+    let way = if *better == Better::Up { "higher is better" } else { "lower is better" };
+    let words = found.words(best);
+    let last = worst(found).map_or_else(String::new, |last| format!("; {} is worst, {}", found.words(last), found.mean(last)));
+    match all_best {
+        1 => format!("{id} ({way}): {words} is best, {}{last}.", found.mean(best)),
+        all if all == n => {
+            let none = "no setting is significantly worse than the best";
+            match ends.map(|(_, summary)| full(*unit, summary.mean)) {
+                [low, high] if low == high => format!("{id} ({way}): {none}; all are about {}.", found.mean(best)),
+                [low, high] => format!("{id} ({way}): {none}; their means range from {low} to {high}."),
+            }
+        }
+        some => {
+            let good: Vec<bool> = found.sights.iter().map(|sight| sight.best || sight.rivals).collect();
+            if let Some((same, open)) = in_common(found.levers, found.settings, &good) {
+                return format!("{id} ({way}): {same} is best regardless of {open}, {} with {words}{last}.", found.mean(best));
+            }
+            format!(
+                "{id} ({way}): {some} of {n} settings are not significantly worse than the best, which is {words}, {}{last}.",
+                found.mean(best)
+            )
+        }
+    }
+}
+
+/// The setting whose mean lies furthest from the best, if it can be told from it.
+fn worst(found: &Evidence) -> Option<usize> {
+    let sign = found.measure.better.more().map(|more| if more { 1.0 } else { -1.0 })?;
+    let score = |setting: &usize| found.sights[*setting].summary.map_or(f64::INFINITY, |summary| sign * summary.mean);
+    let last = (0..found.sights.len()).min_by(|a, b| score(a).total_cmp(&score(b)))?;
+    (!found.sights[last].best && !found.sights[last].rivals).then_some(last)
+}
+
+/// An interval in brackets with a space before; nothing without one.
+pub fn bracket(unit: Option<Unit>, interval: Option<Interval>) -> String {
+    let Some(Interval { low, high, method }) = interval else { return String::new() };
+    match method {
+        Method::ExactBound if low <= 0.0 => format!(" (up to {})", value(unit, high)),
+        Method::ExactBound => format!(" (at least {})", value(unit, low)),
+        Method::Wilson | Method::T | Method::OrderStatistics | Method::Jackknife | Method::Newcombe | Method::Welch => {
+            format!(" ({} to {})", value(unit, low), value(unit, high))
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::stats::{Kind, paired, sights};
+
+    fn told(settings: &[&[f64]], better: Better) -> String {
+        let summaries: Vec<Option<Summary>> = settings.iter().map(|values| Summary::of(values, Kind::Mean, 0.95)).collect();
+        let sights = sights(&summaries, better.more(), 0.95, |idx, best| paired(settings[idx], settings[best], 0.95));
+        let cells: Vec<Vec<String>> = (0..settings.len()).map(|setting| vec![setting.to_string()]).collect();
+        let runs: Vec<[usize; 2]> = settings.iter().map(|values| [values.len(); 2]).collect();
+        let measure = Measure { id: "m".to_owned(), unit: Some(Unit::Count), better, definition: String::new() };
+        sentence(&Evidence { measure: &measure, sights: &sights, runs: &runs, levers: &["a"], settings: &cells })
+    }
+
+    #[test]
+    fn the_sentence_says_no_more_than_the_runs_tell() {
+        let (low, high, like): (&[f64], &[f64], &[f64]) = (&[1.0, 1.2, 0.8], &[9.2, 8.8, 9.0], &[1.1, 1.0, 0.9]);
+        for (settings, better, expected) in [
+            (
+                vec![low, high],
+                Better::Down,
+                "m (lower is better): a = 0 is best, 1.00 (0.50 to 1.50); a = 1 is worst, 9.00 (8.50 to 9.50).",
+            ),
+            (
+                vec![low, high],
+                Better::Up,
+                "m (higher is better): a = 1 is best, 9.00 (8.50 to 9.50); a = 0 is worst, 1.00 (0.50 to 1.50).",
+            ),
+            (
+                vec![low, like],
+                Better::Down,
+                "m (lower is better): no setting is significantly worse than the best; all are about 1.00 (0.50 to 1.50).",
+            ),
+            (vec![low, high], Better::Neither, "m: from 1.00 (0.50 to 1.50) with a = 0 to 9.00 (8.50 to 9.50) with a = 1."),
+            (
+                vec![&[1.0], &[2.0]],
+                Better::Down,
+                "m: from 1.00 with a = 0 to 2.00 with a = 1. One run per setting is too few to test differences.",
+            ),
+            (vec![low], Better::Down, "m: 1.00 (0.50 to 1.50)."),
+            (vec![&[], &[]], Better::Down, "m: no run has a value."),
+        ] {
+            assert_eq!(told(&settings, better), expected);
+        }
+        let some = told(&[low, like, high], Better::Down);
+        assert!(some.starts_with("m (lower is better): 2 of 3 settings are not significantly worse than the best"), "{some}");
+    }
+}

@@ -1,0 +1,8 @@
+//! Text reports and number formats that several commands share.
+
+pub(super) mod finding;
+pub(super) mod number_format;
+pub(super) mod rule_effect;
+pub(super) mod stages;
+pub(super) mod trace_text;
+pub(super) mod words;

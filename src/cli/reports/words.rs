@@ -1,0 +1,256 @@
+//! What an experiment says, in plain words or as one JSON object.
+
+use crate::cli::number_format::{aligned, count, full, is_percent, suffix, value};
+use crate::cli::rule_effect::answer;
+use crate::cli::stages;
+use crate::cli::trace_text::wrapped;
+use crate::experiment::RunResults;
+use crate::folder::Finding;
+use crate::metrics::{Column, StageTotals, Topic, Unit};
+use crate::runs::MODEL_VERSION;
+use crate::scenario::Scenario;
+use crate::stats::{Interval, Method, Paired, Summary};
+use crate::story::words::length;
+use serde::{Serialize, Serializer};
+use serde_json::{Value, json};
+
+/// Metrics that are told with what made them so: the words before that, and the metrics that say it.
+const CAUSES: [(&str, &str, [(&str, &str); 3]); 2] = [
+    ("captured", "By", [("captured_by_harm", "harm"), ("captured_by_control", "control"), ("captured_by_drain", "drain")]),
+    (
+        "survived",
+        "Missing at the end:",
+        [("ended_without_money", "money"), ("ended_without_members", "members"), ("ended_without_decisions", "decisions")],
+    ),
+];
+
+/// The whole summary for people: what came out of the scenario, with the line to paste; `all` metrics of the whole organisation, or the
+/// first that a newcomer asks for.
+pub fn in_words(finished: &RunResults, scenario: &Scenario, again: &str, all: bool) -> String {
+    let mut text = format!("{}\n", scenario.name);
+    if !scenario.question.is_empty() {
+        text += &format!("{}\n", scenario.question);
+    }
+    if !scenario.without.is_empty() {
+        text += &format!("\n{}", wrapped(&answer(&scenario.without, &finished.differences), ""));
+    }
+    let (runs, days) = (finished.runs.total(), length(scenario.clock, scenario.horizon));
+    let runs = count(runs as usize, "run", "runs");
+    text += &format!("\n{runs} of {days}, seed {}. In brackets: 95 % intervals of the mean over runs.\n", scenario.seed);
+    if finished.runs.failed() > 0 {
+        text += &format!("{} of them failed and are not counted below.\n", finished.runs.failed());
+    }
+    let plain = finished.findings.iter().filter(|finding| finding.metric.is_plain());
+    let attacked = scenario.organisation.adversary.is_some();
+    text += &caveats(&finished.findings, scenario);
+    let first = |metric: &Column| metric.is_headline && (attacked || metric.topic != Topic::Theft);
+    let told = plain.clone().filter(|finding| all || first(&finding.metric));
+    text += &by_question(told.clone().map(|finding| (finding.metric.topic, row(finding, finished))).collect());
+    text += &stages::in_words(scenario, &finished.stages);
+    text += "\n";
+    if !all {
+        let (n, of) = (told.count(), plain.count());
+        text += &format!("{n} of {of} metrics; add --resume --all to print them all without simulating again.\n");
+    }
+    text + &format!("summary.csv also has metrics for each group and kind of decision.\nTo reproduce: {again}\n")
+}
+
+/// Why an organisation may look safe and quick that only does nothing, or drained when little was taken.
+fn caveats(findings: &[Finding], scenario: &Scenario) -> String {
+    const MUCH: f64 = 0.2;
+    let undecided = mean(findings, "open_at_horizon_share").filter(|share| *share >= MUCH).map(|share| {
+        let share = full(Unit::Share, share);
+        format!("{share} of all proposals were never decided. This can make waits, error rates and turnout look better.")
+    });
+    let unfunded = mean(findings, "unfunded_share").filter(|share| *share >= MUCH).map(|share| {
+        format!("{} of accepted proposals, good or harmful, were not carried out for lack of money.", full(Unit::Share, share))
+    });
+    let locked = mean(findings, "ended_locked").filter(|share| *share > 0.0).map(|share| {
+        format!(
+            "In {} of runs a stage ended up locked: too few members or votes were left for anything to pass. Its automatic \
+             rejections do not count as decisions. `folkmoot trace` names the stage and the day.",
+            full(Unit::Share, share)
+        )
+    });
+    let is_idle = mean(findings, "harm_passed_share_adversary").is_none()
+        && mean(findings, "drained_share").is_some_and(|share| share <= 0.0);
+    let untested =
+        "The adversary made no dishonest proposal in the measured period: these runs do not show whether one would be stopped.";
+    let untested = (scenario.organisation.adversary.is_some() && is_idle).then_some(untested);
+    let is_early = scenario.groups.iter().any(|group| group.tranches.is_some_and(|tranches| tranches.count > 1))
+        && mean(findings, "captured_by_drain").is_some_and(|share| share > 0.0);
+    let early = "Capture by drain is relative to the money paid in so far: early on, a small theft can exceed the threshold.";
+    let lines = [locked.as_deref(), undecided.as_deref(), unfunded.as_deref(), untested, is_early.then_some(early)];
+    lines.into_iter().flatten().map(|line| wrapped(line, "")).collect()
+}
+
+fn mean(findings: &[Finding], id: &str) -> Option<f64> {
+    findings.iter().find(|finding| finding.metric.id == id)?.summary.as_ref().map(|summary| summary.mean)
+}
+
+/// What one run gave, in plain words; `values` has one per column.
+pub fn of_one(columns: &[Column], values: &[Option<f64>]) -> String {
+    let row = |(column, value): (&Column, &Option<f64>)| {
+        let shown = value.map(|value| match column.unit {
+            Unit::YesNo => if value > 0.0 { "yes" } else { "no" }.to_owned(),
+            unit => full(unit, value),
+        });
+        [format!("  {}", column.id), shown.unwrap_or_else(|| "no value".to_owned()), column.definition.clone()]
+    };
+    let plain = columns.iter().zip(values).filter(|(column, _)| column.is_plain());
+    by_question(plain.map(|one| (one.0.topic, row(one))).collect())
+}
+
+/// Rows under the questions that they answer.
+fn by_question<const N: usize>(mut rows: Vec<(Topic, [String; N])>) -> String {
+    rows.sort_by_key(|(topic, _)| *topic);
+    let section =
+        |rows: &[(Topic, [String; N])]| format!("\n{}\n{}", rows[0].0.question(), aligned(rows.iter().map(|(_, row)| row)));
+    rows.chunk_by(|one, next| one.0 == next.0).map(section).collect()
+}
+
+/// Name, value, interval, what it is.
+fn row(finding: &Finding, finished: &RunResults) -> [String; 4] {
+    let metric = &finding.metric;
+    let name = format!("  {}", metric.id);
+    let definition = metric.definition.clone();
+    let Some(summary) = &finding.summary else {
+        return [name, "no value".to_owned(), "(undefined here)".to_owned(), definition];
+    };
+    let missing = finished.runs.ok.saturating_sub(summary.n as u64);
+    let note = if missing > 0 { format!(" ({missing} runs have no value.)") } else { String::new() };
+    let note = note + &cause(&metric.id, &finished.findings);
+    [name, full(metric.unit, summary.mean), interval(metric.unit, summary), definition + &note]
+}
+
+/// What made a metric so, and in how many of all runs; empty where nothing did.
+fn cause(id: &str, findings: &[Finding]) -> String {
+    let Some((_, start, parts)) = CAUSES.iter().find(|(of, ..)| *of == id) else { return String::new() };
+    let part = |(id, name): &(&str, &str)| {
+        let share = mean(findings, id).filter(|share| *share > 0.0)?;
+        Some(format!("{name} in {}", full(Unit::Share, share)))
+    };
+    let parts: Vec<String> = parts.iter().filter_map(part).collect();
+    if parts.is_empty() { String::new() } else { format!(" {start} {} of runs.", parts.join(", ")) }
+}
+
+/// The interval; where nothing was seen, what may still be.
+fn interval(unit: Unit, summary: &Summary) -> String {
+    let Some(Interval { low, high, method }) = summary.interval else {
+        return if summary.n == 1 { "(one run)" } else { "(same in all runs)" }.to_owned();
+    };
+    let percent = if is_percent(unit) { suffix(Unit::Share) } else { "" };
+    match method == Method::ExactBound {
+        true if low <= 0.0 => format!("(up to {}{percent})", value(unit, high)),
+        true => format!("(at least {}{percent})", value(unit, low)),
+        false if high <= low => "(in every run)".to_owned(),
+        false => format!("({} to {})", value(unit, low), value(unit, high)),
+    }
+}
+
+/// The summary as one object.
+pub fn as_json<'a>(finished: &'a RunResults, scenario: &'a Scenario) -> impl Serialize {
+    RunJson {
+        scenario: &scenario.name,
+        seed: in_json(scenario.seed),
+        replicates: finished.runs.total(),
+        model_version: MODEL_VERSION,
+        metrics: InOrder(|| finished.findings.iter().map(|found| (&found.metric.id, numbers(found.summary.as_ref())))),
+        stages: &finished.stages,
+        stands_out: stages::stands_out(scenario, &finished.stages),
+        runs_failed: finished.runs.failed(),
+    }
+}
+
+/// A whole number that every reader keeps exact: text where a float would not hold it.
+pub fn in_json(number: u64) -> Value {
+    const EXACT: u64 = 1 << 53;
+    if number <= EXACT { json!(number) } else { json!(number.to_string()) }
+}
+
+#[derive(Serialize)]
+struct RunJson<'a, M> {
+    scenario: &'a str,
+    seed: Value,
+    replicates: u64,
+    model_version: &'a str,
+    metrics: M,
+    stages: &'a [StageTotals],
+    stands_out: Option<String>,
+    runs_failed: u64,
+}
+
+/// Names with their values, as an object that keeps their order; they are made while it is written.
+pub struct InOrder<F>(pub F);
+
+impl<F, I, K, V> Serialize for InOrder<F>
+where
+    F: Fn() -> I,
+    I: Iterator<Item = (K, V)>,
+    K: Serialize,
+    V: Serialize,
+{
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.collect_map(self.0())
+    }
+}
+
+/// The numbers of a summary, as every object has them.
+pub fn numbers(summary: Option<&Summary>) -> Value {
+    let interval = summary.and_then(|summary| summary.interval);
+    json!({
+        "n": summary.map_or(0, |summary| summary.n),
+        "mean": summary.map(|summary| summary.mean),
+        "sd": summary.and_then(|summary| summary.sd),
+        "low": interval.map(|interval| interval.low),
+        "high": interval.map(|interval| interval.high),
+        "method": interval.map(|interval| interval.method.name()),
+    })
+}
+
+/// The numbers of a difference, as every object has them.
+pub fn of_pairs(paired: Option<Paired>, p_holm: Option<f64>) -> Value {
+    let interval = paired.and_then(|paired| paired.interval);
+    json!({
+        "n": paired.map_or(0, |paired| paired.n),
+        "low": interval.map(|interval| interval.low),
+        "high": interval.map(|interval| interval.high),
+        "variance_ratio": paired.and_then(|paired| paired.variance_ratio),
+        "p": paired.and_then(|paired| paired.p),
+        "p_holm": p_holm,
+    })
+}
+
+/// One object with the keys of both.
+pub fn with(mut object: Value, more: Value) -> Value {
+    if let (Value::Object(keys), Value::Object(more)) = (&mut object, more) {
+        keys.extend(more);
+    }
+    object
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::folder::Statistics;
+    use crate::metrics::Columns;
+
+    #[test]
+    fn what_made_it_so_is_told_by_the_runs_in_which_it_did() {
+        let columns = Columns::of(&Scenario::load("scenarios/partnership.toml").expect("a shipped scenario"));
+        let told = |id: &str, runs: &[(&str, [f64; 4])]| {
+            let finding = |(id, values): &(&str, [f64; 4])| {
+                let column = columns.all().find(|column| column.id == *id).expect("it is measured");
+                Statistics::of(&mut values.clone(), column.unit.kind()).about(column)
+            };
+            cause(id, &runs.iter().map(finding).collect::<Vec<Finding>>())
+        };
+        let (never, once, always) = ([0.0; 4], [0.0, 1.0, 0.0, 0.0], [1.0; 4]);
+        let by = [("captured_by_harm", always), ("captured_by_control", never), ("captured_by_drain", once)];
+        assert_eq!(told("captured", &by), " By harm in 100 %, drain in 25.0 % of runs.");
+        let missing = [("ended_without_money", once), ("ended_without_members", never), ("ended_without_decisions", always)];
+        assert_eq!(told("survived", &missing), " Missing at the end: money in 25.0 %, decisions in 100 % of runs.");
+        assert_eq!(told("survived", &[("ended_without_money", never)]), "");
+        assert_eq!(told("exits", &by), "");
+    }
+}

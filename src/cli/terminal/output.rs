@@ -1,0 +1,75 @@
+//! What a verb answers with: words or one line of JSON, and the tables and pictures that go with them.
+//!
+//! ```text
+//!   Output::of(args.json, || words, || object).file("table.csv", bytes).picture("stem", picture).deliver(folder, folder)
+//! ```
+
+use crate::cli::{Failure, messages, plot_option, result_folders};
+use crate::export::{Picture, Plots};
+use crate::folder::leave;
+use serde::Serialize;
+use std::path::Path;
+use std::process::ExitCode;
+
+/// An answer that is not yet printed, drawn or written.
+#[must_use]
+pub struct Output<'a> {
+    /// What goes to standard output.
+    pub text: String,
+    files: Vec<(String, Vec<u8>)>,
+    pictures: Vec<(String, Picture<'a>)>,
+}
+
+impl<'a> Output<'a> {
+    /// Words for people or, with `json`, an object for programs; the other is never made.
+    pub fn of<J: Serialize>(json: bool, words: impl FnOnce() -> String, object: impl FnOnce() -> J) -> Self {
+        Self::in_words(if json { serde_json::to_string(&object()).expect("numbers and names are JSON") + "\n" } else { words() })
+    }
+
+    /// Of a verb that only people ask.
+    pub fn in_words(text: String) -> Self {
+        Output { text, files: Vec::new(), pictures: Vec::new() }
+    }
+
+    /// The same with a table or a page.
+    pub fn file(mut self, name: &str, bytes: Vec<u8>) -> Self {
+        self.files.push((name.to_owned(), bytes));
+        self
+    }
+
+    /// The same with `plots/STEM.svg` and `.png`, as far as `--plots` asks for them.
+    pub fn picture(mut self, stem: &str, picture: Picture<'a>) -> Self {
+        self.pictures.extend(cfg!(feature = "plots").then(|| (format!("plots/{stem}"), picture)));
+        self
+    }
+
+    /// Draws the pictures, and gives all files by their names in a folder.
+    pub fn draw(&mut self) -> &[(String, Vec<u8>)] {
+        let files = |(stem, picture): (String, Picture)| match plot_option::chosen() {
+            // An empty file removes the one from an earlier run.
+            Plots::None => ["svg", "png"].map(|extension| (format!("{stem}.{extension}"), Vec::new())).to_vec(),
+            Plots::Svg | Plots::All => result_folders::picture(&stem, picture.draw()),
+        };
+        self.files.extend(self.pictures.drain(..).flat_map(files));
+        &self.files
+    }
+
+    /// Prints the text.
+    ///
+    /// # Errors
+    /// As [`messages::print`].
+    pub fn print(&self) -> Result<ExitCode, Failure> {
+        messages::print(&self.text)
+    }
+
+    /// Prints the text, replaces the files in a folder of their own, and points to `entry`, where to look first.
+    ///
+    /// # Errors
+    /// When nothing can be printed or the disk refuses; the old files are then still there.
+    pub fn deliver(mut self, folder: &Path, entry: &Path) -> Result<ExitCode, Failure> {
+        self.print()?;
+        result_folders::say_aside(&leave(folder, self.draw(), true)?.aside);
+        messages::say(&format!("results: {}", entry.display()));
+        Ok(ExitCode::SUCCESS)
+    }
+}

@@ -1,0 +1,113 @@
+//! The progress bar: on a terminal only, with done, failed, rate and time left; and what there is to tell of failed runs.
+
+use crate::cli::command_line::Line;
+use crate::cli::{messages, result_folders};
+use crate::experiment::Progress;
+use crate::runs::{Status, run_id};
+use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
+use std::io::IsTerminal;
+use std::path::Path;
+
+/// Failed runs that are told one by one.
+const TOLD: usize = 3;
+
+/// What a person sees while runs go by.
+pub struct Bar {
+    bar: ProgressBar,
+    failed: u64,
+    told: Vec<(usize, u64, Status, String)>,
+    /// Runs of a point that is too large, beside the one that is told.
+    alike: u64,
+}
+
+impl Bar {
+    /// A bar for this many runs.
+    pub fn new(runs: u64) -> Bar {
+        let bar = drawn(runs, "{bar:20} {human_pos} of {human_len} runs, {msg} failed, {per_sec}, {eta} left", "0");
+        Bar { bar, failed: 0, told: Vec::new(), alike: 0 }
+    }
+
+    /// Takes in what happened.
+    pub fn see(&mut self, progress: Progress) {
+        match progress {
+            Progress::There(counts) => {
+                self.failed = counts.failed();
+                self.bar.set_position(counts.total());
+                self.bar.reset_eta();
+                self.bar.set_message(self.failed.to_string());
+            }
+            Progress::Aside(paths) => self.bar.suspend(|| result_folders::say_aside(paths)),
+            Progress::Without => self.bar.inc(1),
+            Progress::New(run) => {
+                self.bar.inc(1);
+                if run.status != Status::Ok {
+                    self.failed += 1;
+                    self.bar.set_message(self.failed.to_string());
+                    let is_told = |told: &(usize, u64, Status, String)| (told.0, told.2) == (run.point, Status::TooLarge);
+                    if self.told.iter().any(is_told) {
+                        self.alike += 1;
+                    } else if self.told.len() < TOLD {
+                        self.told.push((run.point, run.replicate, run.status, run.note.clone()));
+                    }
+                }
+            }
+        }
+    }
+
+    /// Clears the bar and tells of failed runs: what happened, and the line that makes it happen again, by id of the point
+    /// (given its number) and folder.
+    pub fn end(self, point_id: impl Fn(usize) -> String, folder: &Path) {
+        self.bar.finish_and_clear();
+        for (point, replicate, status, note) in &self.told {
+            if *status == Status::TooLarge {
+                // Again, it would be as large.
+                messages::say(&format!("warning: a design point was skipped: {note}"));
+                continue;
+            }
+            messages::say(&format!("warning: replicate {replicate} {}: {note}", status.word()));
+            messages::say(&format!("  to reproduce: {}", replay(&run_id(&point_id(*point), *replicate), folder)));
+        }
+        let untold = self.failed.saturating_sub(self.told.len() as u64 + self.alike);
+        if untold > 0 {
+            messages::say(&format!(
+                "warning: {untold} more runs failed; `status` in `runs.csv` shows which, and `folkmoot replay RUN_ID` reruns one"
+            ));
+        }
+    }
+}
+
+/// The line that makes a run of a folder again.
+pub fn replay(run_id: &str, folder: &Path) -> String {
+    Line::of("replay").words([run_id]).words([folder.display()]).0
+}
+
+/// A bar that only counts: replicates, `done` of which are done.
+pub fn replicates(all: u64, done: u64) -> ProgressBar {
+    let bar = drawn(all, COUNTING, "runs");
+    bar.set_position(done);
+    bar.reset_eta();
+    bar
+}
+
+/// A bar for runs whose number is not known exactly.
+pub fn about(runs: u64) -> ProgressBar {
+    drawn(runs, "{bar:20} {human_pos} of about {human_len} {msg}, {eta} left", "runs")
+}
+
+const COUNTING: &str = "{bar:20} {human_pos} of {human_len} {msg}, {per_sec}, {eta} left";
+
+/// Does work that lives versions of a scenario and says after each how many there are.
+pub fn over_versions<T>(work: impl FnOnce(&mut dyn FnMut(usize)) -> T) -> T {
+    let mut bar: Option<ProgressBar> = None;
+    let done = work(&mut |all| bar.get_or_insert_with(|| drawn(all as u64, COUNTING, "variants")).inc(1));
+    bar.iter().for_each(ProgressBar::finish_and_clear);
+    done
+}
+
+/// A bar, if there is a terminal to draw it on.
+fn drawn(steps: u64, template: &str, message: &'static str) -> ProgressBar {
+    let terminal = std::io::stderr().is_terminal();
+    let target = if terminal { ProgressDrawTarget::stderr() } else { ProgressDrawTarget::hidden() };
+    let style = ProgressStyle::with_template(template).expect("the template is a constant that works");
+    ProgressBar::with_draw_target(Some(steps), target).with_style(style).with_message(message)
+}

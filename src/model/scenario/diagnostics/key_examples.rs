@@ -1,0 +1,161 @@
+//! What leads on from a key where something is wrong: a value that is right, else what the key means. Every message without a better
+//! way out has this one.
+
+use crate::scenario::schema::{SCHEMA, ways};
+use serde_json::Value;
+
+/// Paths, where `*` stands for any name, and what may stand there.
+const EXAMPLES: [(&str, &str); 43] = [
+    ("question", "\"Does a longer window protect us?\""),
+    ("without", "\"decisions.operational.route.vote\""),
+    ("horizon", "\"2 years\""),
+    ("people.*.archetype", "\"domain_expert\""),
+    ("people.*.count", "3"),
+    ("people.*.seats", "[\"board\"]"),
+    ("people.*.members", "[{ name = \"Ada\" }, { name = \"Bo\" }]"),
+    ("people.*.tranches", "{ count = 3, every = \"90 days\" }"),
+    ("people.*.ideal", "[0.5]"),
+    ("people.*.trusts", "[{ to = \"partners\" }]"),
+    ("bodies.*.kind", "\"council\""),
+    ("bodies.*.meets", "{ every = \"30 days\" }"),
+    ("bodies.*.meets.every", "\"30 days\""),
+    ("cells.*.members", "5"),
+    ("cells.*.work", "{ arrivals = \"2 per month\", size = 5_000 }"),
+    ("cells.*.work.arrivals", "\"2 per month\""),
+    ("cells.*.work.size", "5_000"),
+    ("proposals.*.body", "\"board\""),
+    ("proposals.*.kind", "\"operational\""),
+    ("proposals.*.arrivals", "\"2 per month\""),
+    ("proposals.*.size", "5_000"),
+    ("decisions.*.route", "[{ vote = { body = \"board\", period = \"7 days\" } }]"),
+    ("decisions.*.route.*.vote", "{ body = \"board\", period = \"7 days\" }"),
+    ("decisions.*.route.*.vote.period", "\"7 days\""),
+    ("decisions.*.route.*.vote.majority", "{ at_least = \"2/3\" }"),
+    ("decisions.*.route.*.vote.quorum", "{ participation = \"50%\" }"),
+    ("decisions.*.route.*.vote.early", "\"decided\""),
+    ("decisions.*.route.*.vote.veto", "{ above_of_cast = \"1/3\" }"),
+    ("decisions.*.route.*.vote.confirm", "\"2 days\""),
+    ("decisions.*.route.*.vote.delegation", "{ hops = 1 }"),
+    ("decisions.*.route.*.optimistic", "{ body = \"board\", window = \"3 days\", objections = { seats = 2 } }"),
+    ("decisions.*.route.*.optimistic.window", "\"3 days\""),
+    ("decisions.*.route.*.optimistic.objections", "{ seats = 2 }"),
+    ("decisions.*.route.*.consent", "{ body = \"board\" }"),
+    ("decisions.*.route.*.council", "{ body = \"board\", approvals = 2 }"),
+    ("decisions.*.route.*.council.approvals", "2"),
+    ("decisions.*.route.*.executive", "{ body = \"board\" }"),
+    ("decisions.*.route.*.timelock", "{ delay = \"2 days\" }"),
+    ("decisions.*.route.*.when", "{ cost_above = 1_000 }"),
+    ("decisions.*.route.*.on_block", "\"reject\""),
+    ("exit", "{ takes = \"own_uncommitted\" }"),
+    (
+        "adversary",
+        "{ insiders = { group = \"partners\", seats = 1 }, plan = [{ self_deal = { share_of_pool = \"5%\", every = \"60 days\" } }] }",
+    ),
+    ("fair", "{ partners = \"100%\" }"),
+];
+
+/// `key = value` as it may stand at a path.
+pub fn example(path: &[&str]) -> Option<String> {
+    let fits = |pattern: &str| {
+        let words: Vec<&str> = pattern.split('.').collect();
+        words.len() == path.len() && words.iter().zip(path).all(|(word, name)| *word == "*" || word == name)
+    };
+    let Some((_, value)) = EXAMPLES.iter().find(|(pattern, _)| fits(pattern)) else {
+        // What is wrong with a part of a list is seen at the list.
+        return example(path.split_last().filter(|(last, _)| last.parse::<usize>().is_ok())?.1);
+    };
+    Some(format!("{} = {value}", path.last()?))
+}
+
+/// The way out for whoever wrote something wrong at a path.
+pub fn way_out(path: &[&str]) -> Option<String> {
+    let example = example(path).map(|example| format!("for example `{example}`"));
+    let meaning = || Some(meaning(path)?.trim_end_matches('.').split_whitespace().collect::<Vec<&str>>().join(" "));
+    example.or_else(|| Some(format!("what `{}` says: {}", path.last()?, meaning()?)))
+}
+
+/// Words that say all there is to say at a path, without a value of their own.
+pub fn whole_words(path: &[&str]) -> Vec<&'static str> {
+    shapes(path).into_iter().filter_map(|shape| shape.get("const")?.as_str()).collect()
+}
+
+/// Whether a table at a path may have all of these keys at once.
+pub fn may_have(path: &[&str], keys: &[&str]) -> bool {
+    let has = |shape: &Value, key: &str| shape.get("properties").is_some_and(|all| all.get(key).is_some());
+    shapes(path).into_iter().any(|shape| keys.iter().all(|key| has(shape, key)))
+}
+
+/// The description of a key in the schema.
+fn meaning(path: &[&str]) -> Option<&'static str> {
+    described(path).iter().find_map(|shape| shape.get("description")?.as_str())
+}
+
+/// Every way in which the value at a path may be written.
+fn shapes(path: &[&str]) -> Vec<&'static Value> {
+    described(path).into_iter().flat_map(ways).map(|way| way.shape).collect()
+}
+
+/// What the schema says at a path.
+fn described(path: &[&str]) -> Vec<&'static Value> {
+    let below = |shape: &'static Value, word: &str| {
+        let other = ["additionalProperties", "items"].into_iter().find_map(|key| shape.get(key).filter(|part| part.is_object()));
+        shape.get("properties").and_then(|keys| keys.get(word)).or(other)
+    };
+    let first: Vec<&'static Value> = vec![&*SCHEMA];
+    path.iter().fold(first, |shapes, word| shapes.into_iter().flat_map(ways).filter_map(|way| below(way.shape, word)).collect())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::scenario::Scenario;
+
+    const PLACE: &str = r#"
+schema   = 1
+question = "Is every example right?"
+horizon  = "1 year"
+
+[people.partners]
+archetype = "strategic_partner"
+count     = 3
+seats     = ["board"]
+pledge    = 1_000
+
+[bodies.board]
+kind  = "stakeholder_group"
+meets = { every = "30 days" }
+
+[cells.makers]
+members = 5
+work    = { arrivals = "2 per month", size = 5_000 }
+
+[proposals.plans]
+body     = "board"
+kind     = "operational"
+arrivals = "1 per month"
+size     = 1_000
+
+[[decisions.operational.route]]
+"#;
+
+    #[test]
+    fn every_example_may_stand_where_it_is_shown() {
+        for (pattern, value) in EXAMPLES {
+            let stage = |word: &str| EXAMPLES.iter().find(|(pattern, _)| *pattern == format!("decisions.*.route.*.{word}"));
+            let word = pattern.split('.').nth(4).filter(|word| !["when", "on_block"].contains(word)).unwrap_or("vote");
+            let text = format!("{PLACE}{word} = {}\n", stage(word).expect("every stage that has keys here has an example").1);
+            let name = |section: &str| match section {
+                "people" => "partners",
+                "bodies" => "board",
+                "cells" => "makers",
+                "proposals" => "plans",
+                _ => "operational",
+            };
+            let section = pattern.split('.').next().unwrap_or_default();
+            let path = pattern.replacen('*', name(section), 1).replace('*', "0");
+            let text = if pattern == "people.*.members" { text.replace("count     = 3\n", "") } else { text };
+            let read = Scenario::parse_with("proof", &text, &[(path.clone(), value.to_owned())]);
+            read.unwrap_or_else(|problems| panic!("{path} = {value}\n{problems}"));
+        }
+    }
+}

@@ -1,0 +1,129 @@
+//! Limits of cost that do not meet: what falls between two of them, and what falls under both.
+
+use crate::scenario::{Kind, Scenario, Source};
+use folkmoot_base::rules::route::{self, Ending, Guard, Route, Stage, Step};
+use folkmoot_base::rules::{Asks, Defect, Flaw};
+use folkmoot_base::units::Money;
+
+/// Where there is no upper limit.
+const NO_LIMIT: Money = Money(u64::MAX);
+
+impl Scenario {
+    /// Costs that are likely to be asked for, and that a route with limits leaves to nobody.
+    ///
+    /// * `is_thorough`: also those above a limit that are not likely, and those that pass fewer stages than smaller and larger ones.
+    pub(crate) fn gaps(&self, is_thorough: bool) -> Vec<Defect> {
+        let mut found = Vec::new();
+        for (idx, kind) in self.kinds.iter().enumerate() {
+            let mut limits: Vec<Money> = kind.route.iter().flat_map(limits_of).flatten().chain([NO_LIMIT]).collect();
+            limits.sort_unstable();
+            // Costs from above one limit up to the next take the same way.
+            let mut ways: Vec<(Money, Vec<usize>)> =
+                limits.iter().rev().map(|up_to| (*up_to, way(&kind.route, *up_to))).collect();
+            ways.dedup_by(|cheaper, dearer| cheaper.1 == dearer.1);
+            ways.reverse();
+            for (at, (up_to, stages)) in ways.iter().enumerate().filter(|_| limits.len() > 1) {
+                let below = ways[..at].last();
+                let above = below.map(|(limit, _)| *limit);
+                let has_more = |(_, others): &(Money, Vec<usize>)| stages.iter().all(|stage| others.contains(stage));
+                // A stage for petty sums may end where it likes; one that begins at a limit is there because more is at stake.
+                let is_dropped = |stage: &Stage| stage.guard.cost_above.is_some() && stage.guard.cost_at_most == above;
+                let is_open_above = stages.is_empty() || kind.route.iter().any(is_dropped);
+                let is_hole = below.is_some_and(has_more) && ways.get(at + 1).map_or(is_open_above, has_more);
+                let asks = |source: &Source| source.kind.idx() == idx && self.may_ask(source, above, *up_to);
+                // Beside an overlap the right number of stages looks like too few.
+                let is_hole = is_thorough && is_hole && (stages.is_empty() || kind.overlaps().is_empty());
+                if is_hole || stages.is_empty() && self.sources.iter().any(asks) {
+                    found.push(gap(kind, above, *up_to, stages.is_empty()));
+                }
+            }
+        }
+        found
+    }
+
+    /// Whether a stream is expected to ask for a cost between two limits in a run.
+    fn may_ask(&self, source: &Source, above: Option<Money>, up_to: Money) -> bool {
+        let ideas = source.per_day * self.clock.days(self.horizon);
+        let rarest = 1.0 / (1.0 + ideas.max(1.0));
+        let (least, most) = (source.cost.quantile(rarest), source.cost.quantile(1.0 - rarest));
+        ideas > 0.0 && least <= up_to.major() && above.is_none_or(|above| most > above.major())
+    }
+}
+
+impl Kind {
+    /// Stages that take over from another, and begin before that ends. One that adds its say to another's is no such, and nor are
+    /// two whose limits each meet those of a third.
+    pub(crate) fn overlaps(&self) -> Vec<Defect> {
+        let route = &self.route;
+        let begins_at = |limit| route.iter().any(|stage| stage.guard.cost_above == Some(limit));
+        let ends_at = |limit| route.iter().any(|stage| stage.guard.cost_at_most == Some(limit));
+        let decides = |at: &usize| route[*at].mechanism.asks() != Asks::Nothing && limits_of(&route[*at]) != [None; 2];
+        let overlap = |(idx, lower): (usize, &Stage)| {
+            let top = lower.guard.cost_at_most?;
+            let stages: Vec<usize> = way(route, top).into_iter().filter(decides).collect();
+            let takes_over = |at: &&usize| {
+                let Guard { cost_above: floor, cost_at_most, .. } = route[**at].guard;
+                let is_loose = !begins_at(top) || floor > lower.guard.cost_above && !floor.is_some_and(ends_at);
+                floor >= lower.guard.cost_above && cost_at_most.unwrap_or(NO_LIMIT) > top && is_loose
+            };
+            let at = *stages.iter().find(takes_over).filter(|_| stages.contains(&idx))?;
+            let (upper, costs) = (&route[at].name, costs(route[at].guard.cost_above, top));
+            let message = format!("limits overlap: a proposal that costs {costs} needs both `{}` and `{upper}`", lower.name);
+            let hint = format!(
+                "if one is enough, write `cost_above = {}` here, or lower the upper limit of `{}`",
+                top.major(),
+                lower.name
+            );
+            Some(Defect::new(Flaw::GapOrOverlap, format!("decisions.{}.route.{at}.when", self.name), message, hint))
+        };
+        route.iter().enumerate().filter_map(overlap).collect()
+    }
+}
+
+fn gap(Kind { name, route, .. }: &Kind, above: Option<Money>, up_to: Money, is_undecided: bool) -> Defect {
+    let borders =
+        |stage: &Stage| if above.is_some() { stage.guard.cost_at_most == above } else { stage.guard.cost_above == Some(up_to) };
+    let place = route.iter().position(borders).unwrap_or_default();
+    let costs = costs(above, up_to);
+    let message = match is_undecided {
+        true => format!("`{name}` accepts a proposal that costs {costs} without a decision"),
+        false if up_to == NO_LIMIT => format!("a proposal that costs {costs} passes fewer stages than a slightly cheaper one"),
+        false => format!("a proposal that costs {costs} passes fewer stages than a cheaper or a more expensive one"),
+    };
+    let mend = match (above, up_to) {
+        (None, _) => "remove `cost_above`".to_owned(),
+        (_, NO_LIMIT) => "remove `cost_at_most`".to_owned(),
+        _ => format!("write `cost_at_most = {}`", up_to.major()),
+    };
+    let hint = format!("{mend}, or add a stage for it: `timelock = {{ delay = \"0 days\" }}` if no decision is needed");
+    Defect::new(Flaw::GapOrOverlap, format!("decisions.{name}.route.{place}.when"), message, hint)
+}
+
+/// `more than 10 and up to 20`.
+fn costs(above: Option<Money>, up_to: Money) -> String {
+    let above = above.map(|above| format!("more than {}", above.major()));
+    let up_to = (up_to < NO_LIMIT).then(|| format!("up to {}", up_to.major()));
+    [above, up_to]
+        .into_iter()
+        .flatten()
+        .reduce(|above, up_to| format!("{above} and {up_to}"))
+        .unwrap_or_else(|| "anything".into())
+}
+
+fn limits_of(stage: &Stage) -> [Option<Money>; 2] {
+    [stage.guard.cost_above, stage.guard.cost_at_most]
+}
+
+/// The stages that what costs this passes in order, but for pauses that everything makes.
+fn way(route: &Route, cost: Money) -> Vec<usize> {
+    let (mut stages, mut step) = (Vec::new(), route::begin(route, cost));
+    while let Step::Enter(id) = step {
+        let stage = &route[id.idx()];
+        step = route::advance(route, id, Ending::Pass, cost, 0);
+        let goes_on = matches!(step, Step::Enter(_) | Step::Passed);
+        if stage.mechanism.asks() != Asks::Nothing || stage.guard != Guard::default() || !goes_on {
+            stages.push(id.idx());
+        }
+    }
+    stages
+}

@@ -1,0 +1,58 @@
+//! What reaches a route before anybody has decided anything: proposers keep back what they do not like themselves.
+
+use crate::scenario::{Scenario, Source};
+use folkmoot_base::math;
+
+/// How a reader with this context weighs evidence: `(g, g * sigma, (alpha / 2)(1 - g) tau^2)`.
+///
+/// `sigma^2 = (1 - c) / c` is the variance of its error and `g = tau^2 / (tau^2 + sigma^2)` the weight of what it read.
+/// No context (0) and full context (1) are branches of their own: nothing is seen, or everything.
+pub(crate) fn evidence_weights(context: f64, alpha: f64, prior_variance: f64) -> (f64, f64, f64) {
+    if context <= 0.0 {
+        (0.0, 0.0, 0.5 * alpha * prior_variance)
+    } else if context >= 1.0 {
+        (1.0, 0.0, 0.0)
+    } else {
+        let variance = (1.0 - context) / context;
+        let grasp = prior_variance / (prior_variance + variance);
+        (grasp, grasp * math::sqrt(variance), 0.5 * alpha * (1.0 - grasp) * prior_variance)
+    }
+}
+
+/// Mean merit of what reaches a route: proposers keep back what they do not like themselves.
+///
+/// Taken over the sources by their rate. A proposer sees merit with the error that its context leaves; among jointly normal
+/// variates, `E[q | m >= 0] = mean + cov(q, m) / sd(m) * phi(z) / Phi(z)` with `z = E[m] / sd(m)`. Course and risk are left out:
+/// they are small beside merit, and nobody can know them before the first proposal.
+pub(crate) fn mean_of_submitted(scenario: &Scenario) -> f64 {
+    let (mut total, mut rate) = (0.0, 0.0);
+    for source in &scenario.sources {
+        total += source.per_day * submitted_by(scenario, source).1;
+        rate += source.per_day;
+    }
+    if rate > 0.0 { total / rate } else { 0.0 }
+}
+
+/// Share of a stream's ideas that its proposers submit, and the mean merit of those, on the terms of [`mean_of_submitted`].
+pub(crate) fn submitted_by(scenario: &Scenario, source: &Source) -> (f64, f64) {
+    let (mean, sd) = source.merit.moments();
+    // A law without a mean or a variance is summed up by its median.
+    if !mean.is_finite() || !sd.is_finite() {
+        let median = source.merit.median();
+        return (f64::from(!source.selective || median >= 0.0), median);
+    }
+    let Some(group) = scenario.bodies[source.body.idx()].groups.first().map(|id| &scenario.groups[id.idx()]) else {
+        return (0.0, mean);
+    };
+    let (grasp, blur, unease) = evidence_weights(group.context.median(), group.alpha, scenario.value.prior_variance.0);
+    let spread = math::sqrt(grasp * grasp * sd * sd + blur * blur);
+    let liked = mean + group.own_benefit - unease;
+    if !source.selective || spread <= 0.0 {
+        return (f64::from(!source.selective || liked >= 0.0), mean);
+    }
+    let z = liked / spread;
+    let share = math::normal_cdf(z);
+    // Far in the tail both are zero; their ratio is -z to first order there.
+    let mills = if z < -8.0 { -z } else { math::normal_pdf(z) / share };
+    (share, mean + grasp * sd * sd / spread * mills)
+}

@@ -1,0 +1,172 @@
+//! What one run asks for: parties, proposals, ticks, reporting dates, and the memory that they take.
+//!
+//! # Why
+//! A scenario that is too large is refused at the key that makes it so, before anything runs, and on every machine alike: what a machine
+//! has must not decide what is sound. What the machine at hand cannot hold is refused where runs are dealt out.
+
+use crate::attack::Inflow;
+use crate::scenario::expected_merit::submitted_by;
+use crate::scenario::{Group, Length, Scenario};
+use folkmoot_base::units::{KindId, Ticks};
+
+/// Memory that one run may be expected to take, bytes. It may take twice that, and has to stay within a gigabyte.
+pub const MOST_MEMORY: f64 = 4e8;
+
+/// Ideas that one run may be expected to have. Hundreds of thousands that wait at a time are read by nobody, and take minutes.
+pub const MOST_IDEAS: f64 = 100_000.0;
+
+/// Ticks that one run may last.
+pub const MOST_TICKS: u32 = 10_000_000;
+
+/// Values that one run may leave at reporting dates, dates times metrics: many runs wait together to be written.
+pub const MOST_VALUES: u64 = 200_000;
+
+/// Runs of one scenario, or of all points of a sweep: each is a row of about a kilobyte.
+pub const MOST_RUNS: u64 = 100_000_000;
+
+/// Bytes of a run that is asked for next to nothing, and of each thing that it is asked for. `tests/it/alloc.rs` measures them.
+const OF_RUN: f64 = 100e3;
+const OF_PARTY: f64 = 250.0;
+/// A party, for each open proposal that it may read: alone, or from a desk that holds all of them.
+const OF_READER: f64 = 20.0;
+const OF_SHARER: f64 = 60.0;
+/// A party, for each body and way of weighing in which it may have a seat.
+const OF_SEAT: f64 = 16.0;
+const OF_PROPOSAL: f64 = 200.0;
+/// A proposal, while it is in its route.
+const OF_OPEN: f64 = 1.5e3;
+/// A metric at a reporting date.
+const OF_VALUE: f64 = 20.0;
+
+/// What one run asks for, as far as it can be told before.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Demand {
+    /// Parties.
+    pub parties: u64,
+    /// Streams of proposals, in the order of the scenario's sources, then the adversary's moves.
+    pub streams: Vec<Stream>,
+    /// Reporting dates.
+    pub dates: u32,
+    /// Metrics that have a value at each.
+    pub dated: usize,
+    /// Bytes that follow from parties, from proposals, and from the rest.
+    pub memory: [f64; 3],
+}
+
+/// Proposals of one kind from one place.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Stream {
+    /// The key that says how many there are.
+    pub path: String,
+    /// Ideas expected within the horizon.
+    pub ideas: f64,
+    /// Of them in their route at a time, expected.
+    pub open: f64,
+}
+
+impl Demand {
+    /// That of a scenario that is sound, and has so many metrics at every reporting date.
+    pub(in crate::scenario) fn of(scenario: &Scenario, dated: usize) -> Demand {
+        let parties: u64 = scenario.groups.iter().map(|group| u64::from(group.count)).sum();
+        let dates = scenario.horizon.0.div_ceil(scenario.report_every.0.max(1));
+        let demand = Demand { parties, streams: streams(scenario), dates, dated, memory: [0.0; 3] };
+        // Where the pull of funders is measured, everything lives twice.
+        let worlds = if scenario.organisation.leverage.measured { 2.0 } else { 1.0 };
+        let open = demand.open();
+        // Chance has more of them open on some day.
+        let most_open = open + 3.0 * folkmoot_base::math::sqrt(open) + 1.0;
+        let of_party = OF_PARTY + OF_SEAT * ways_to_weigh(scenario);
+        let reading = |group: &Group| f64::from(group.count) * if group.alone { OF_READER } else { OF_SHARER };
+        let reading: f64 = scenario.groups.iter().map(reading).sum();
+        let memory = [
+            worlds * (of_party * parties as f64 + most_open * reading),
+            worlds * (OF_PROPOSAL * demand.proposals() + OF_OPEN * most_open),
+            OF_VALUE * demand.values() as f64 + worlds * OF_RUN,
+        ];
+        Demand { memory, ..demand }
+    }
+
+    /// Bytes that a run takes, about.
+    pub fn bytes(&self) -> f64 {
+        self.memory.iter().sum()
+    }
+
+    /// Values at reporting dates.
+    pub fn values(&self) -> u64 {
+        u64::from(self.dates) * self.dated as u64
+    }
+
+    /// Ideas expected within the horizon.
+    pub fn proposals(&self) -> f64 {
+        self.streams.iter().map(|stream| stream.ideas).sum()
+    }
+
+    /// Proposals expected in their route at a time.
+    pub fn open(&self) -> f64 {
+        self.streams.iter().map(|stream| stream.open).sum()
+    }
+}
+
+/// Whether so many proposals in their route take more memory than a run may: queues that grow for ever, which no forecast sees.
+pub fn overflows(parties: u64, open: usize) -> bool {
+    (OF_OPEN + OF_READER * parties as f64) * open as f64 > MOST_MEMORY
+}
+
+/// Pairs of a body that decides and a way to weigh its seats: each has a weight for everybody.
+fn ways_to_weigh(scenario: &Scenario) -> f64 {
+    let mut ways = Vec::new();
+    for source in &scenario.sources {
+        for stage in &scenario.kinds[source.kind.idx()].route {
+            let Some(body) = stage.decider.body(source.body) else { continue };
+            let way = (body, stage.mechanism.weighting());
+            if !ways.contains(&way) {
+                ways.push(way);
+            }
+        }
+    }
+    ways.len() as f64
+}
+
+fn streams(scenario: &Scenario) -> Vec<Stream> {
+    let days = |length: Ticks| scenario.clock.days(length);
+    let horizon = days(scenario.horizon);
+    // As many are open at a time as come while one goes its way.
+    let way = |kind: KindId| days(scenario.longest_route(&scenario.kinds[kind.idx()]));
+    let stream = |path: String, per_day: f64, submitted: f64, lasts: f64, kind: KindId| Stream {
+        path,
+        ideas: per_day * lasts.min(horizon),
+        open: per_day * submitted * way(kind).min(lasts).min(horizon),
+    };
+    let of_source = |source: &crate::scenario::Source| {
+        let of_cell = scenario.cells.iter().any(|cell| cell.name == source.name);
+        let path =
+            if of_cell { format!("cells.{}.work.arrivals", source.name) } else { format!("proposals.{}.arrivals", source.name) };
+        let submitted = if source.per_day > 0.0 { submitted_by(scenario, source).0 } else { 0.0 };
+        stream(path, source.per_day, submitted, horizon, source.kind)
+    };
+    let mut streams: Vec<Stream> = scenario.sources.iter().map(of_source).collect();
+    let Some(adversary) = &scenario.organisation.adversary else { return streams };
+    let kind = scenario.sources[adversary.source.idx()].kind;
+    for (at, step) in adversary.plan.iter().enumerate() {
+        if let Some(Inflow { key, arrivals, lasts }) = step.inflow() {
+            let (path, lasts) = (format!("adversary.plan.{at}.{}.{key}", step.key()), lasts.map_or(horizon, Length::in_days));
+            streams.push(stream(path, arrivals.per_day(), 1.0, lasts, kind));
+        }
+    }
+    streams
+}
+
+/// A number as people read it, however large.
+pub fn in_digits(number: f64) -> String {
+    if number < 1e15 { format!("{number:.0}") } else { format!("{number:.0e}") }
+}
+
+/// A number of bytes as people say it.
+pub fn in_bytes(bytes: f64) -> String {
+    match bytes {
+        b if b < 1e6 => format!("{:.0} kB", b / 1e3),
+        b if b < 1e9 => format!("{:.1} MB", b / 1e6),
+        b if b < 1e15 => format!("{:.1} GB", b / 1e9),
+        _ => "more than a million GB".to_owned(),
+    }
+}

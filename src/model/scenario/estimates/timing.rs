@@ -1,0 +1,227 @@
+//! The best and the worst time that the clocks allow a request, whatever people do.
+//!
+//! A request is walked through its route from every day of the calendar that meetings and rounds make together, once with every stage
+//! ending as early as it can and once as late. Who comes to a stage later never leaves it sooner, so one moment for each stage is enough.
+//! Where the calendar is too long for that, every wait is taken at its shortest and its longest: wider bounds, and still true.
+
+use crate::scenario::{Kind, Scenario};
+use folkmoot_base::rules::route::{self, Decider, Ending, Judge, Stage, Step};
+use folkmoot_base::units::{BodyId, Money, StageId, Ticks, gcd};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// Days of the calendar, times stages and revisions, that are walked at most.
+const MOST_STEPS: u64 = 200_000;
+
+/// Bounds on the time from the submission of a request, while no body is empty.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Timing {
+    /// It is accepted no sooner; `None` if the clocks never let it.
+    pub best: Option<Ticks>,
+    /// It is decided no later, one way or the other; or a stage that can stay open for ever.
+    pub worst: Result<Ticks, StageId>,
+    /// What no clock limits and `worst` leaves out, each a clause after `unless`.
+    pub unless: BTreeSet<&'static str>,
+    /// The times from one meeting to the next, of the bodies that may adjourn it.
+    pub recesses: BTreeSet<Ticks>,
+}
+
+impl Timing {
+    /// A meeting is void, or its agenda is full.
+    pub const ADJOURNMENT: &str = "a meeting does not get to it";
+    /// Only so many requests are let in.
+    pub const QUEUE: &str = "it has to wait its turn";
+}
+
+impl Scenario {
+    /// How long a request of this kind and cost takes that comes from any of these bodies.
+    pub fn timing(&self, kind: &Kind, cost: Money, proposers: &[BodyId]) -> Timing {
+        let n_ways = if kind.route.iter().any(|stage| stage.decider == Decider::OwnCell) { proposers.len() } else { 1 };
+        let none = Timing { best: None, worst: Ok(Ticks(0)), unless: BTreeSet::new(), recesses: BTreeSet::new() };
+        proposers.iter().take(n_ways).map(|own| self.timing_from(kind, cost, *own)).fold(none, |all, one| Timing {
+            best: all.best.into_iter().chain(one.best).min(),
+            worst: all.worst.and_then(|worst| Ok(worst.max(one.worst?))),
+            unless: &all.unless | &one.unless,
+            recesses: &all.recesses | &one.recesses,
+        })
+    }
+
+    fn timing_from(&self, kind: &Kind, cost: Money, own: BodyId) -> Timing {
+        let unless = kind.admission.is_paced().then_some(Timing::QUEUE).into_iter().collect();
+        let mut walk = Timetable {
+            scenario: self,
+            kind,
+            cost,
+            own,
+            is_late: false,
+            is_dated: false,
+            cycle: 1,
+            n_steps: 0,
+            unless,
+            recesses: BTreeSet::new(),
+        };
+        // A walk without dates finds out which calendars there are on the way.
+        let mut bounds = walk.bounds(1);
+        if walk.cycle.saturating_mul(walk.n_steps) <= MOST_STEPS {
+            walk.is_dated = true;
+            bounds = walk.bounds(walk.cycle);
+        }
+        bounds
+    }
+}
+
+/// The end of a stage: the tick of its verdict, and that on which the next can open.
+type Close = (u64, u64);
+
+/// What a clock decides is known in the morning, and the next stage opens at once.
+fn morning(tick: u64) -> Close {
+    (tick, tick)
+}
+
+/// What members decide is known in the evening.
+fn evening(tick: u64) -> Close {
+    (tick, tick + 1)
+}
+
+fn after(tick: u64, length: Ticks) -> u64 {
+    tick + u64::from(length.0)
+}
+
+struct Timetable<'s> {
+    scenario: &'s Scenario,
+    kind: &'s Kind,
+    cost: Money,
+    own: BodyId,
+    /// Whether stages end as late as they can, or as early.
+    is_late: bool,
+    /// Whether meetings and rounds fall on their dates, or wherever is worst and best.
+    is_dated: bool,
+    /// Ticks after which all calendars met so far repeat.
+    cycle: u64,
+    n_steps: u64,
+    unless: BTreeSet<&'static str>,
+    recesses: BTreeSet<Ticks>,
+}
+
+impl Timetable<'_> {
+    fn bounds(&mut self, n_starts: u64) -> Timing {
+        let ticks = |length: u64| Ticks(u32::try_from(length).unwrap_or(u32::MAX));
+        self.is_late = false;
+        let best = (0..n_starts).filter_map(|start| self.walk(start).ok().flatten()).min().map(ticks);
+        self.is_late = true;
+        let worst = (0..n_starts).try_fold(0, |worst, start| Ok(self.walk(start)?.unwrap_or(0).max(worst))).map(ticks);
+        Timing { best, worst, unless: self.unless.clone(), recesses: self.recesses.clone() }
+    }
+
+    /// Ticks until the first acceptance, or until the last decision.
+    fn walk(&mut self, start: u64) -> Result<Option<u64>, StageId> {
+        let route = &self.kind.route;
+        let Step::Enter(first) = route::begin(route, self.cost) else { return Ok(Some(0)) };
+        let extreme = if self.is_late { u64::max } else { u64::min };
+        let (mut due, mut end) = (BTreeMap::from([((0_u8, first.0), start)]), None);
+        let mut known = due.clone();
+        while let Some(((revisions, at), comes)) = due.pop_first() {
+            self.n_steps += 1;
+            let (id, stage) = (StageId(at), &route[usize::from(at)]);
+            let opens = stage.one_per.map_or(comes, |period| self.last_of(period, comes) + 1);
+            let latest = if self.is_late { Some(self.latest(stage, opens).ok_or(id)?) } else { None };
+            for ending in Ending::ALL {
+                let Some(earliest) = self.earliest(stage, opens, ending) else { continue };
+                let (decided, next) = latest.unwrap_or(earliest);
+                let (place, comes) = match route::advance(route, id, ending, self.cost, revisions) {
+                    Step::Enter(to) | Step::Escalate(to) => ((revisions, to.0), next),
+                    Step::Revise(to, takes) => ((revisions + 1, to.0), after(next, takes)),
+                    Step::Rejected | Step::Lapsed | Step::Withdrawn if !self.is_late => continue,
+                    Step::Passed | Step::Rejected | Step::Lapsed | Step::Withdrawn => {
+                        end = Some(end.map_or(decided, |end| extreme(end, decided)));
+                        continue;
+                    }
+                };
+                if known.get(&place).is_none_or(|before| extreme(*before, comes) != *before) {
+                    known.insert(place, comes);
+                    due.insert(place, comes);
+                }
+            }
+        }
+        Ok(end.map(|end| end - start))
+    }
+
+    /// `None` if it never ends so.
+    fn earliest(&mut self, stage: &Stage, opens: u64, ending: Ending) -> Option<Close> {
+        let (rule, tempo) = (&stage.mechanism, stage.mechanism.tempo(stage.at_meeting));
+        let soonest = tempo.soonest[ending as usize].filter(|soonest| stage.lapses_after.is_none_or(|limit| *soonest <= limit));
+        // Without the proposer there may be too few to pass it, which is known before they meet.
+        let waits = tempo.is_settled_by_meeting && (ending == Ending::Pass || !stage.recuses_proposer);
+        let by_rule = soonest.map(|soonest| match tempo.deadline {
+            Some(every) if rule.is_joint() => morning(self.last_of(every, opens) + 1),
+            deadline => {
+                let meeting = if waits { self.meeting(stage.decider.body(self.own), opens) } else { None };
+                let spoken = meeting.unwrap_or(opens);
+                let stands = if ending == Ending::Block { self.ruling(stage, spoken) } else { None };
+                let close = evening(spoken).max(morning(after(opens, soonest)));
+                let close = deadline.map_or(close, |deadline| close.min(morning(after(opens, deadline))));
+                stands.map_or(close, |stands| close.max(evening(stands)))
+            }
+        });
+        let by_limit = stage.lapses_after.filter(|_| ending == Ending::Lapse).map(|limit| morning(after(opens, limit)));
+        by_rule.into_iter().chain(by_limit).min()
+    }
+
+    /// `None` if it can stay open for ever.
+    fn latest(&mut self, stage: &Stage, opens: u64) -> Option<Close> {
+        let (rule, tempo) = (&stage.mechanism, stage.mechanism.tempo(stage.at_meeting));
+        self.unless.extend(tempo.unless);
+        self.unless.extend((stage.at_a_time.is_some() || stage.one_per.is_some()).then_some(Timing::QUEUE));
+        let limit = stage.lapses_after.map(|limit| morning(after(opens, limit)));
+        let spoken = match tempo.deadline {
+            Some(every) if rule.is_joint() => morning(self.last_of(every, opens) + 1),
+            Some(deadline) => morning(after(opens, deadline)),
+            None if limit.is_some() || !tempo.is_settled_by_meeting => return limit,
+            None => {
+                self.may_adjourn(stage.decider.body(self.own)?);
+                self.unless.extend((stage.judge != Judge::Nobody).then_some("new objections come while one is judged"));
+                let meeting = self.meeting(stage.decider.body(self.own), opens)?;
+                evening(meeting).max(morning(after(opens, rule.wakes().unwrap_or(Ticks(0)))))
+            }
+        };
+        let ruling = if spoken.1 > opens { self.ruling(stage, spoken.1 - 1) } else { None };
+        let close = ruling.map_or(spoken, evening);
+        let (decided, next) = limit.map_or(close, |limit| close.min(limit));
+        let appeals = u64::from(tempo.appeals.0) * after(next - opens, tempo.appeals.1);
+        Some((decided + appeals, next + appeals))
+    }
+
+    /// When an objection of this tick is ruled on; `None` without judges.
+    fn ruling(&mut self, stage: &Stage, raised: u64) -> Option<u64> {
+        let judges = stage.judges(self.own)?;
+        let meeting = if stage.judging.is_none() { self.meeting(Some(judges), raised + 1) } else { None };
+        match (meeting, stage.lapses_after) {
+            (Some(_), None) => self.may_adjourn(judges),
+            // They may put it off until it lapses, and no longer.
+            (Some(_), Some(limit)) if self.is_late => return Some(after(raised, limit)),
+            _ => {}
+        }
+        meeting.or(Some(after(raised, stage.judging.unwrap_or(self.scenario.judging).max(Ticks(1)))))
+    }
+
+    fn may_adjourn(&mut self, body: BodyId) {
+        self.unless.insert(Timing::ADJOURNMENT);
+        self.recesses.extend(self.scenario.bodies[body.idx()].meets.as_ref().map(|meets| meets.every));
+    }
+
+    /// The first meeting of a body from a tick on; `None` if it has none.
+    fn meeting(&mut self, body: Option<BodyId>, from: u64) -> Option<u64> {
+        let every = self.scenario.bodies[body?.idx()].meets.as_ref()?.every;
+        Some(self.last_of(every, from))
+    }
+
+    /// The last tick of the period under way.
+    fn last_of(&mut self, period: Ticks, tick: u64) -> u64 {
+        let period = u64::from(period.0.max(1));
+        self.cycle = (self.cycle / gcd(self.cycle, period)).saturating_mul(period);
+        match (self.is_dated, self.is_late) {
+            (true, _) => tick - tick % period + period - 1,
+            (false, true) => tick + period - 1,
+            (false, false) => tick,
+        }
+    }
+}

@@ -1,0 +1,225 @@
+//! `--set path=value`: an edit of the document, before anything in it is understood.
+//!
+//! A key that is absent is added, and so are tables on the way to it, as long as the reader has a chance to say what it thinks
+//! of them. New groups, bodies, cells, streams and kinds are never made on the way: a slip in a name must not add a partner.
+//!
+//! Two words hold a study's own control: `none` takes a whole part out (`exit=none`, `adversary=none`, a stage of a route, a move of a
+//! plan), `unchanged` leaves what is there. A path that ends in `+` adds to the end of a list.
+
+use crate::scenario::document::{Document, Node, name_of, name_stages, position};
+use crate::scenario::problem::Problems;
+use crate::scenario::{error_messages, key_examples};
+use std::borrow::Cow;
+use std::ops::Range;
+use toml::Spanned;
+use toml::de::{DeArray, DeTable, DeValue};
+
+/// Top-level tables whose keys are names given by the author.
+pub const SECTIONS: [&str; 5] = ["people", "bodies", "cells", "proposals", "decisions"];
+
+/// Top-level tables whose keys are fixed.
+pub const SETTINGS: [&str; 13] = [
+    "space",
+    "value",
+    "hours",
+    "exit",
+    "feelings",
+    "vigilance",
+    "leverage",
+    "adversary",
+    "prices",
+    "captured",
+    "fair",
+    "reputation",
+    "protest",
+];
+
+/// The word for no such part.
+pub const NONE: &str = "none";
+/// The word for the part as it is.
+pub const UNCHANGED: &str = "unchanged";
+
+/// What the edit says before its path.
+const PREFIX: &str = "--set ";
+
+/// Words of a path: no scenario has one half as long.
+const MOST_WORDS: usize = 20;
+
+/// Writes `value` at the dotted `path`. A value that is not TOML is taken as a text.
+pub fn set<'t>(document: &mut Document<'t>, path: &'t str, value: &'t str) -> Result<(), Problems> {
+    let start = document.add_set(format!("{PREFIX}{path}={value}"));
+    let value_start = start + PREFIX.len() + path.len() + 1;
+    let value = match DeValue::parse(value) {
+        Ok(parsed) => shifted(parsed, value_start),
+        Err(_) => Spanned::new(value_start..value_start + value.len(), DeValue::String(value.into())),
+    };
+    let mut offset = start + PREFIX.len();
+    let words = path.split('.').count();
+    if words > MOST_WORDS {
+        let problem = document
+            .problem(Some(offset..offset + path.len()), format!("expected a path of at most {MOST_WORDS} parts, found {words}"));
+        return Err(problem.hint("`folkmoot check FILE --resolved` shows the keys that can be changed").into());
+    }
+    let mut segments = Vec::new();
+    for segment in path.split('.') {
+        segments.push(Segment { text: segment, span: offset..offset + segment.len() });
+        offset += segment.len() + 1;
+    }
+    let mut root = std::mem::take(&mut document.root);
+    let outcome = insert(&mut root, &segments, 0, value);
+    name_stages(&mut root);
+    document.root = root;
+    outcome.map_err(|lost| {
+        let problem = document.problem(Some(lost.span), lost.message);
+        Problems::from(if let Some(hint) = lost.hint { problem.hint(hint) } else { problem })
+    })
+}
+
+/// One word of a path, and its place in the edit.
+struct Segment<'p> {
+    text: &'p str,
+    span: Range<usize>,
+}
+
+/// Where a path leads nowhere.
+struct Lost {
+    span: Range<usize>,
+    message: String,
+    hint: Option<String>,
+}
+
+impl Lost {
+    fn at(segment: &Segment, known: &[&str], place: &str) -> Lost {
+        Lost {
+            span: segment.span.clone(),
+            message: format!("there is no `{}` in {place}", segment.text),
+            hint: error_messages::nearest_or_all(segment.text, known),
+        }
+    }
+}
+
+fn insert<'t>(table: &mut DeTable<'t>, path: &[Segment<'t>], depth: usize, value: Node<'t>) -> Result<(), Lost> {
+    let here = &path[depth];
+    let is_last = depth + 1 == path.len();
+    let is_part = depth == 0 && SETTINGS.contains(&here.text);
+    if is_last && says(&value, UNCHANGED) && (is_part || table.contains_key(here.text)) {
+        return Ok(());
+    }
+    if is_last && says(&value, NONE) && is_part {
+        table.remove(here.text);
+        return Ok(());
+    }
+    make_room(table, &path[..depth], here.text);
+    if is_last {
+        // The old entry goes first, or its key would keep its old place.
+        table.remove(here.text);
+        table.insert(Spanned::new(here.span.clone(), here.text.into()), value);
+        return Ok(());
+    }
+    if !table.contains_key(here.text) {
+        may_be_made(table, path, depth)?;
+        let empty = Spanned::new(here.span.clone(), DeValue::Table(DeTable::new()));
+        table.insert(Spanned::new(here.span.clone(), here.text.into()), empty);
+    }
+    let next = table.get_mut(here.text).expect("inserted above if it was not there");
+    descend(next, path, depth, value)
+}
+
+/// Where a table says one of several things, such as what majority carries, the new one takes the place of the old.
+fn make_room(table: &mut DeTable, path: &[Segment], new: &str) {
+    if path.is_empty() || table.contains_key(new) {
+        return;
+    }
+    let may_have = |keys: &[&str]| key_examples::may_have(&texts(path), keys);
+    let keys = table.keys().map(|key| key.get_ref().to_string());
+    let old: Vec<String> =
+        keys.filter(|old| may_have(&[old.as_str()]) && may_have(&[new]) && !may_have(&[old.as_str(), new])).collect();
+    old.iter().for_each(|old| drop(table.remove(old.as_str())));
+}
+
+fn texts<'p>(path: &[Segment<'p>]) -> Vec<&'p str> {
+    path.iter().map(|segment| segment.text).collect()
+}
+
+fn descend<'t>(node: &mut Node<'t>, path: &[Segment<'t>], depth: usize, value: Node<'t>) -> Result<(), Lost> {
+    let next = &path[depth + 1];
+    if matches!(node.get_ref(), DeValue::String(_)) && key_examples::may_have(&texts(&path[..=depth]), &[next.text]) {
+        // A word such as `half` makes room too.
+        *node.get_mut() = DeValue::Table(DeTable::new());
+    }
+    match node.get_mut() {
+        DeValue::Table(table) => insert(table, path, depth + 1, value),
+        DeValue::Array(array) if next.text == "+" && depth + 2 == path.len() => {
+            array.push(value);
+            Ok(())
+        }
+        DeValue::Array(array) => {
+            let names: Vec<String> = array.iter().filter_map(name_of).map(str::to_owned).collect();
+            let known: Vec<&str> = names.iter().map(String::as_str).collect();
+            let found = position(array, next.text).ok_or_else(|| Lost::at(next, &known, &format!("`{}`", path[depth].text)))?;
+            element(array, found, path, depth + 1, value)
+        }
+        other => Err(Lost {
+            span: next.span.clone(),
+            message: format!("`{}` is not a table: its value is {}", path[depth].text, article(other.type_str())),
+            hint: Some(format!("set `{}` as a whole", path[depth].text)),
+        }),
+    }
+}
+
+fn element<'t>(array: &mut DeArray<'t>, idx: usize, path: &[Segment<'t>], depth: usize, value: Node<'t>) -> Result<(), Lost> {
+    if depth + 1 == path.len() && says(&value, NONE) {
+        let others = array.iter().enumerate().filter(|(place, _)| *place != idx);
+        *array = others.map(|(_, other)| other.clone()).collect();
+        return Ok(());
+    }
+    let node = array.get_mut(idx).expect("the position was found in this array");
+    if depth + 1 == path.len() {
+        if !says(&value, UNCHANGED) {
+            *node = value;
+        }
+        return Ok(());
+    }
+    descend(node, path, depth, value)
+}
+
+fn says(value: &Node, word: &str) -> bool {
+    value.get_ref().as_str() == Some(word)
+}
+
+fn may_be_made(table: &DeTable, path: &[Segment], depth: usize) -> Result<(), Lost> {
+    let known: Vec<&str> = table.keys().map(|key| key.get_ref().as_ref()).collect();
+    let here = &path[depth];
+    match depth {
+        0 if SECTIONS.contains(&here.text) || SETTINGS.contains(&here.text) => Ok(()),
+        0 => Err(Lost::at(here, &[&SECTIONS[..], &SETTINGS[..]].concat(), "a scenario")),
+        1 if SECTIONS.contains(&path[0].text) => Err(Lost::at(here, &known, &format!("`{}`", path[0].text))),
+        _ => Ok(()),
+    }
+}
+
+fn article(kind: &str) -> String {
+    let vowel = kind.starts_with(['a', 'e', 'i', 'o', 'u']);
+    format!("{} {kind}", if vowel { "an" } else { "a" })
+}
+
+/// The same value with its spans moved to the right.
+fn shifted<'t>(node: Node<'t>, by: usize) -> Node<'t> {
+    let moved = |span: Range<usize>| span.start + by..span.end + by;
+    let span = moved(node.span());
+    let value = match node.into_inner() {
+        DeValue::Array(array) => {
+            let mut elements = DeArray::new();
+            array.iter().cloned().for_each(|element| elements.push(shifted(element, by)));
+            DeValue::Array(elements)
+        }
+        DeValue::Table(table) => {
+            let entry = |(key, value): (Spanned<Cow<'t, str>>, Node<'t>)| {
+                (Spanned::new(moved(key.span()), key.into_inner()), shifted(value, by))
+            };
+            DeValue::Table(table.into_iter().map(entry).collect())
+        }
+        leaf => leaf,
+    };
+    Spanned::new(span, value)
+}

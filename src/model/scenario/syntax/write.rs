@@ -1,0 +1,109 @@
+//! A filled scenario as a file that people can read: one table a name, one line a setting.
+
+use crate::scenario::file::{MemberFile, ScenarioFile};
+use crate::scenario::set::SETTINGS;
+use serde::Serialize;
+use toml_edit::{Array, ArrayOfTables, DocumentMut, InlineTable, Item, Table, Value};
+
+/// The whole scenario with every default written out.
+pub fn write(mut file: ScenarioFile) -> String {
+    // As a document tree, a member would take a kilobyte. One stays to keep the place of the list, which is written directly.
+    let lists = file.people.0.iter_mut().filter(|(_, group)| !group.members.is_empty());
+    let lists: Vec<(String, Vec<MemberFile>)> =
+        lists.map(|(name, group)| (name.clone(), std::mem::replace(&mut group.members, vec![MemberFile::default()]))).collect();
+    let mut document = inline(&file);
+    for (name, members) in lists {
+        let (mut text, mut list) = (String::new(), Array::new());
+        members.serialize(toml::ser::ValueSerializer::new(&mut text)).expect("every field has a form in the file format");
+        drop(members);
+        list.set_trailing(&text[1..text.len() - 1]);
+        document["people"][&name]["members"] = toml_edit::value(list);
+    }
+    laid_out(document)
+}
+
+/// The scenario as a document whose tables are all inline.
+pub fn inline(file: &ScenarioFile) -> DocumentMut {
+    toml_edit::ser::to_document(file).expect("every field has a form in the file format")
+}
+
+/// The text of an [`inline`] document, with a header for each group, body, cell and stage.
+pub fn laid_out(mut document: DocumentMut) -> String {
+    for section in ["people", "bodies", "proposals"] {
+        spread(&mut document, section, |_| {});
+    }
+    spread(&mut document, "cells", |cell| {
+        for part in ["people", "work", "motivation"] {
+            let part = cell.remove(part).map(|item| (part, Item::Table(table(item))));
+            cell.extend(part);
+        }
+    });
+    spread(&mut document, "decisions", |kind| {
+        if let Some(Item::Value(Value::Array(route))) = kind.remove("route") {
+            kind.set_implicit(!route.is_empty() && kind.is_empty());
+            kind.insert("route", stages(route));
+        }
+    });
+    for settings in SETTINGS {
+        let item = document.remove(settings).map(table).filter(|settings| !settings.is_empty());
+        document.extend(item.map(|item| (settings, Item::Table(item))));
+    }
+    document.to_string()
+}
+
+/// Gives each entry of a section a table of its own; drops the section if it has none.
+fn spread(document: &mut DocumentMut, section: &str, each: fn(&mut Table)) {
+    let Some(Item::Value(Value::InlineTable(entries))) = document.remove(section) else { return };
+    if entries.is_empty() {
+        return;
+    }
+    let mut spread = Table::new();
+    spread.set_implicit(true);
+    for (name, entry) in entries {
+        let mut entry = table(Item::Value(entry));
+        each(&mut entry);
+        spread.insert(&name, Item::Table(entry));
+    }
+    document.insert(section, Item::Table(spread));
+}
+
+fn stages(route: Array) -> Item {
+    // An array of tables cannot be empty.
+    if route.is_empty() {
+        return Item::Value(Value::Array(route));
+    }
+    let stages = route.into_iter().map(|stage| table(Item::Value(stage)));
+    Item::ArrayOfTables(stages.collect::<ArrayOfTables>())
+}
+
+fn table(item: Item) -> Table {
+    let table: InlineTable = match item {
+        Item::Value(Value::InlineTable(table)) => table,
+        other => return other.into_table().unwrap_or_default(),
+    };
+    let mut table = table.into_table();
+    table.set_implicit(false);
+    table
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::scenario::{Document, read};
+
+    #[test]
+    fn members_are_written_as_the_document_tree_would_write_them() {
+        let text = r#"
+            schema = 1
+            question = "?"
+            horizon = "1 year"
+            [people.a]
+            archetype = "domain_expert"
+            decimals = 0
+            members = [{ name = "Zoë \"Z\" O'Neil\\", tokens = 1.5e-7, attention = "1 per week" }, { name = "a\r\nb", pledge = 2.5 },
+                       { name = "", context = 0.25, theta = -1e15, tokens = "123456789012345678901234567890" }]"#;
+        let (file, problems) = read::read(&Document::parse("", text).expect("it is TOML")).expect("it is a scenario");
+        assert_eq!((problems, file.people.0[0].1.members.len()), (Vec::new(), 3));
+        assert_eq!(write(file.clone()), laid_out(inline(&file)));
+    }
+}

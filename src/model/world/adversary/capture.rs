@@ -1,0 +1,51 @@
+//! Capture: whether the adversary has what it wants, and since when.
+
+use crate::event::{Event, Means, Outcome};
+use crate::reuse::reusable;
+use crate::world::World;
+use folkmoot_base::units::Tick;
+
+/// Decisions lately, and those in which the adversary was decisive.
+#[derive(Clone, Debug, Default)]
+pub(in crate::world) struct Watch {
+    decisions: std::collections::VecDeque<(Tick, bool)>,
+    captured: [bool; 3],
+}
+
+reusable!(Watch: decisions);
+
+impl World<'_> {
+    /// Looks at what happened today. The first day on which a condition is true is an event.
+    pub(crate) fn watch_for_capture(&mut self) {
+        let scenario = self.scenario;
+        let conditions = scenario.organisation.captured;
+        if scenario.organisation.adversary.is_none() {
+            return;
+        }
+        let mut harm = false;
+        for at in 0..self.events.len() {
+            if let Event::Decided(proposal, outcome) = self.events[at] {
+                let row = proposal.idx();
+                let harmful = self.proposals.adversary[row] && self.proposals.worth[row] < 0.0;
+                harm |= harmful && outcome == Outcome::Executed;
+                let decisive = self.proposals.adversary_decisive[row];
+                self.watch.decisions.push_back((self.now, decisive));
+            }
+        }
+        let control = conditions.by_control.is_some_and(|period| {
+            let period = period.ticks(scenario.clock);
+            while self.watch.decisions.front().is_some_and(|(at, _)| self.now.since(*at) >= period) {
+                self.watch.decisions.pop_front();
+            }
+            let decisive = self.watch.decisions.iter().filter(|(_, decisive)| *decisive).count();
+            self.now.0 + 1 >= period.0 && 2 * decisive > self.watch.decisions.len()
+        });
+        let (diverted, paid_in) = (self.treasury.diverted().0, self.treasury.paid_in().0);
+        let drain = conditions.drained_above.is_some_and(|share| share.is_exceeded_by(diverted, paid_in));
+        for (true_now, means) in [(conditions.by_harm && harm, Means::Harm), (control, Means::Control), (drain, Means::Drain)] {
+            if true_now && !std::mem::replace(&mut self.watch.captured[means as usize], true) {
+                self.events.push(Event::Captured(means));
+            }
+        }
+    }
+}
