@@ -8,7 +8,7 @@ use toml::de::{DeTable, DeValue};
 
 /// A place where a shipped scenario uses a term.
 #[derive(Serialize)]
-pub struct Specimen {
+pub struct KeyExample {
     /// The scenario, as `folkmoot new` takes it.
     pub scenario: &'static str,
     /// Where it stands there, as in `--set`.
@@ -27,7 +27,7 @@ pub fn all() -> impl Iterator<Item = &'static Preset> {
 }
 
 /// One place in each scenario that uses a term: first where it was written for it, then the shortest.
-pub fn of(term: &Term) -> Vec<Specimen> {
+pub fn of(term: &Term) -> Vec<KeyExample> {
     static FILES: LazyLock<Vec<Node>> = LazyLock::new(|| {
         let read = |preset: &Preset| DeTable::parse(preset.text).expect("shipped scenarios are TOML").into_inner();
         all().map(|preset| Node::new(0..0, DeValue::Table(read(preset)))).collect()
@@ -52,7 +52,7 @@ pub fn of(term: &Term) -> Vec<Specimen> {
         let is_nothing = line.trim_end_matches(" }").ends_with("= 0");
         Some((
             (key != term.name, !is_its_own, is_nothing, line.len()),
-            Specimen { scenario: preset.name, path, line, shows, after },
+            KeyExample { scenario: preset.name, path, line, shows, after },
         ))
     };
     let mut found: Vec<_> = all().zip(FILES.iter()).filter_map(specimen).collect();

@@ -111,7 +111,7 @@ impl<'s> Simulation<'s> {
                 self.bring_forward(idea);
             }
         }
-        self.world.ring();
+        self.world.advance_stage_clocks();
     }
 
     /// Elections whose day it is, one body after the other.

@@ -3,7 +3,7 @@
 mod search;
 mod words;
 
-use super::key_examples::{self, Specimen};
+use super::key_examples::{self, KeyExample};
 use super::{Failure, Output, number_format};
 use crate::scenario::{CATALOGUE, Term, nearest_or_all};
 use crate::story::words::joined;
@@ -49,7 +49,7 @@ const ALIASES: [(&str, &str); 10] = [
 #[derive(Serialize)]
 struct Lemma {
     term: &'static Term,
-    examples: Vec<Specimen>,
+    examples: Vec<KeyExample>,
     /// Present if the thing asked for cannot be modelled and this term is only the nearest.
     #[serde(skip_serializing_if = "Option::is_none")]
     limitation: Option<&'static str>,

@@ -3,7 +3,7 @@
 //! Sentences are broken at the margin; a line of TOML never is, so that it can be copied.
 
 use super::search::Matches;
-use crate::cli::key_examples::{self, Specimen};
+use crate::cli::key_examples::{self, KeyExample};
 use crate::cli::number_format::{behind, once};
 use crate::cli::trace_text::{wrapped, wrapped_after};
 use crate::scenario::{CATALOGUE, MECHANISMS, PLACEHOLDERS, Term};
@@ -92,7 +92,7 @@ fn page(alike: &[&Term]) -> String {
     if !term.details.is_empty() && term.details != term.meaning {
         text += &wrapped(&term.details, "  ");
     }
-    let used: Vec<Specimen> = alike.iter().flat_map(|term| key_examples::of(term)).collect();
+    let used: Vec<KeyExample> = alike.iter().flat_map(|term| key_examples::of(term)).collect();
     if let Some(line) = example(term, &used) {
         text += &format!("\n  {line}\n");
     }
@@ -103,7 +103,7 @@ fn page(alike: &[&Term]) -> String {
         text += "\nKeys\n";
         text.extend(term.settings.iter().map(setting));
     }
-    let shown = |used: &Specimen| {
+    let shown = |used: &KeyExample| {
         let what = format!("{}{}", used.shows?, behind(", modelled on ", used.after.unwrap_or_default()));
         Some(hanging(&format!("  {}", used.scenario), 22, &what))
     };
@@ -162,7 +162,7 @@ fn summaries<'t>(terms: impl Iterator<Item = &'t Term>, is_told: impl Fn(&Term) 
 }
 
 /// A line of a shipped scenario, or else its form; `None` of a table that has a heading of its own.
-fn example(term: &Term, used: &[Specimen]) -> Option<String> {
+fn example(term: &Term, used: &[KeyExample]) -> Option<String> {
     let shipped = used.iter().find(|used| used.line.len() <= LONGEST).map(|used| format!("{}  # {}", used.line, used.scenario));
     (!header(term).starts_with('[')).then(|| shipped.unwrap_or_else(|| form(term)))
 }

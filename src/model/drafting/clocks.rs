@@ -1,6 +1,6 @@
 //! Clocks and meetings that do not fit each other.
 
-use super::stage_context::Venue;
+use super::stage_context::StageContext;
 use super::{RARE, meets_path, percent};
 use crate::scenario::{Body, Meetings};
 use crate::world::World;
@@ -13,7 +13,7 @@ use folkmoot_base::units::{BodyId, Ratio, Ticks, Weight};
 const NEGLIGIBLE: f64 = 1e-15;
 
 /// A stage that lapses before its rule's own time is over, or ends before its body meets.
-pub fn cut_short(venue: &Venue) -> Option<Defect> {
+pub fn cut_short(venue: &StageContext) -> Option<Defect> {
     let (stage, (limit, key, path)) = (venue.stage(), venue.deadline()?);
     let (name, has) = (&stage.name, venue.length(limit));
     if let Some(own) = stage.mechanism.wakes().filter(|own| *own > limit).map(|own| venue.length(own)) {
@@ -34,7 +34,7 @@ pub fn cut_short(venue: &Venue) -> Option<Defect> {
 }
 
 /// A stage that waits for a meeting, or for the end of a pause, which no run lives to see.
-pub fn outlasting(venue: &Venue) -> Option<Defect> {
+pub fn outlasting(venue: &StageContext) -> Option<Defect> {
     let (stage, horizon) = (venue.stage(), venue.scenario.horizon);
     let (wait, path) = match venue.body() {
         Some(body) => {
@@ -52,7 +52,7 @@ pub fn outlasting(venue: &Venue) -> Option<Defect> {
 }
 
 /// What one person decides, or judges, waits for a meeting.
-pub fn office(venue: &Venue) -> Option<Defect> {
+pub fn office(venue: &StageContext) -> Option<Defect> {
     let (scenario, stage, body) = (venue.scenario, venue.stage(), venue.body()?);
     let waits = |body: &Body, does: &str, key: &str, hint: &str| {
         let every = venue.length(body.meets.as_ref().filter(|meets| meets.every > Ticks(1))?.every);
@@ -79,7 +79,7 @@ pub fn office(venue: &Venue) -> Option<Defect> {
 }
 
 /// A meeting without a quorum to which often only one member comes, who then decides for all.
-pub fn lone_attender(world: &World, venue: &Venue) -> Option<Defect> {
+pub fn lone_attender(world: &World, venue: &StageContext) -> Option<Defect> {
     let (stage, body, seats) = (venue.stage(), venue.body()?, venue.holders(world));
     let meets = body.meets.as_ref().filter(|meets| stage.at_meeting && meets.quorum.is_none() && seats.len() > 2)?;
     let (_, lightest, _) = *seats.iter().min_by_key(|(.., weight)| *weight)?;

@@ -1,7 +1,7 @@
 //! One seat that passes or stops everything, where that follows from weights and shares. A rule that names one person, counts heads
 //! or asks for everybody says so itself.
 
-use super::stage_context::{SeatHolder, Venue};
+use super::stage_context::{SeatHolder, StageContext};
 use super::{amended, percent};
 use crate::control::{Procedure, procedures};
 use crate::engine::Simulation;
@@ -42,7 +42,7 @@ enum Feat {
 
 /// A seat that decides a stage.
 pub struct DecisiveSeat<'s> {
-    venue: Venue<'s>,
+    venue: StageContext<'s>,
     feat: Feat,
     party: PartyId,
     /// Its share of the weight, 0 to 1; `None` where all seats weigh alike.
@@ -53,7 +53,7 @@ pub struct DecisiveSeat<'s> {
 
 /// The heaviest such seat of every stage that has one.
 pub fn all<'s>(world: &World<'s>) -> Vec<DecisiveSeat<'s>> {
-    Venue::all(world.scenario()).into_iter().filter_map(|venue| DecisiveSeat::of(world, venue)).collect()
+    StageContext::all(world.scenario()).into_iter().filter_map(|venue| DecisiveSeat::of(world, venue)).collect()
 }
 
 /// Those whose no is not overruled further on the way.
@@ -70,7 +70,7 @@ impl<'s> DecisiveSeat<'s> {
         other.inspect(|other| self.varies |= (other.party, other.share) != (self.party, self.share)).is_some()
     }
 
-    fn of(world: &World, venue: Venue<'s>) -> Option<DecisiveSeat<'s>> {
+    fn of(world: &World, venue: StageContext<'s>) -> Option<DecisiveSeat<'s>> {
         let (rule, body) = (&venue.stage().mechanism, venue.body()?);
         let seats = venue.holders(world);
         let whole: u64 = seats.iter().map(|(.., weight)| weight.0).sum();
@@ -139,7 +139,7 @@ impl<'s> DecisiveSeat<'s> {
         };
         let helps = |(key, value): &&(&str, &str)| {
             amended(scenario, venue.rule_path(key), value).is_some_and(|scenario| {
-                let (sim, venue) = (Simulation::new(&scenario, 0), Venue { scenario: &scenario, ..venue });
+                let (sim, venue) = (Simulation::new(&scenario, 0), StageContext { scenario: &scenario, ..venue });
                 DecisiveSeat::of(sim.world(), venue).is_none() && super::seats::defects(sim.world(), &venue).is_empty()
             })
         };

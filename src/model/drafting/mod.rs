@@ -27,7 +27,7 @@ use crate::engine::Simulation;
 use crate::scenario::{Body, BodyKind, Document, Problem, Scenario};
 use folkmoot_base::rules::Defect;
 use pilot::Pilot;
-use stage_context::Venue;
+use stage_context::StageContext;
 
 /// What comes about less often than this practically never does.
 const RARE: f64 = 0.1;
@@ -64,7 +64,7 @@ fn honest(mut scenario: Scenario) -> Scenario {
 /// What the seats show before anybody has acted, with the numbers of the first run.
 pub fn at_the_start(scenario: &Scenario) -> Vec<Defect> {
     let look = |sim: &Simulation| {
-        let (world, venues) = (sim.world(), Venue::all(scenario));
+        let (world, venues) = (sim.world(), StageContext::all(scenario));
         let mut found = seats::unheld(world);
         found.extend(clocks::void_meetings(world));
         found.extend(

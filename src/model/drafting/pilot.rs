@@ -1,7 +1,7 @@
 //! Trial runs: the first replicates of a scenario, watched for who takes part. Their work is counted, not timed, so that every machine
 //! says the same.
 
-use super::stage_context::Venue;
+use super::stage_context::StageContext;
 use crate::engine::Simulation;
 use crate::event::{Event, Outcome};
 use crate::scenario::{Scenario, overflows};
@@ -35,7 +35,7 @@ pub struct Pilot {
 /// What trial runs have shown.
 #[derive(Default)]
 pub struct Observations {
-    /// By [`Venue::key`], where anything came.
+    /// By [`StageContext::key`], where anything came.
     pub stages: BTreeMap<(KindId, StageId, Option<BodyId>), StageSample>,
     /// By run that came to its horizon: when accepted work first found no money.
     pub dry: Vec<Option<Tick>>,
@@ -84,7 +84,7 @@ impl Pilot {
     }
 
     /// The same for the sake of one stage; `None` where too few decisions come about.
-    pub fn sample(&mut self, venue: &Venue) -> Option<StageSample> {
+    pub fn sample(&mut self, venue: &StageContext) -> Option<StageSample> {
         let (scenario, key) = (venue.scenario, venue.key());
         if self.work / 3 < u64::from(FEWEST) * (OF_TICK + scenario.demand.parties) {
             return None;
@@ -121,7 +121,7 @@ impl Pilot {
             }
             seen.dry.push(dry);
             for (proposal, id) in sim.world().queued() {
-                seen.stages.entry(Venue::of(sim.world(), proposal, id).key()).or_default().n_queued += 1;
+                seen.stages.entry(StageContext::of(sim.world(), proposal, id).key()).or_default().n_queued += 1;
             }
             if replicate >= FEW_RUNS && is_enough(&seen, replicate) {
                 break;
@@ -139,7 +139,7 @@ impl Observations {
     }
 
     fn note(&mut self, world: &World, open: &mut BTreeMap<ProposalId, Readership>) {
-        let venue = |proposal, id| Venue::of(world, proposal, id);
+        let venue = |proposal, id| StageContext::of(world, proposal, id);
         self.n_ticks += 1;
         let mut closings = world.closings().iter();
         for event in world.events() {
@@ -183,7 +183,7 @@ impl StageSample {
         self.is_clear() || n_runs >= RUNS_IN_DOUBT && self.n_ended >= PLENTY
     }
 
-    fn note(&mut self, venue: &Venue, closing: &Closing, ending: Ending) {
+    fn note(&mut self, venue: &StageContext, closing: &Closing, ending: Ending) {
         let (stage, Closing { count, electorate, usual_turnout, .. }) = (venue.stage(), *closing);
         self.n_ended += 1;
         self.n_passed += u32::from(ending == Ending::Pass);
@@ -200,7 +200,7 @@ impl StageSample {
 }
 
 impl Readership {
-    fn is_too_small(&mut self, world: &World, venue: &Venue, closing: &Closing, ending: Ending) -> bool {
+    fn is_too_small(&mut self, world: &World, venue: &StageContext, closing: &Closing, ending: Ending) -> bool {
         let (stage, rule) = (venue.stage(), &venue.stage().mechanism);
         let (cast, all) = (closing.count.cast(), closing.electorate);
         let is_over = rule.is_joint()

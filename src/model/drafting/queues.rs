@@ -1,7 +1,7 @@
 //! Teams, meetings and stages that are asked for more than they can do.
 
 use super::pilot::{FEWEST, Observations, StageSample};
-use super::stage_context::Venue;
+use super::stage_context::StageContext;
 use super::{meets_path, percent};
 use crate::scenario::{Document, Problem, Scenario};
 use folkmoot_base::math;
@@ -14,7 +14,9 @@ const BUSY: f64 = 0.9;
 pub fn warnings(scenario: &Scenario, trial: &Observations, document: &Document) -> Vec<Problem> {
     let mut found = busy_cells(scenario, document);
     found.extend((0..scenario.bodies.len()).filter_map(|idx| full_agenda(scenario, BodyId::at(idx), trial, document)));
-    found.extend(Venue::all(scenario).iter().filter_map(|venue| full_stage(venue, trial.stages.get(&venue.key())?, document)));
+    found.extend(
+        StageContext::all(scenario).iter().filter_map(|venue| full_stage(venue, trial.stages.get(&venue.key())?, document)),
+    );
     found
 }
 
@@ -46,7 +48,11 @@ fn full_agenda(scenario: &Scenario, id: BodyId, trial: &Observations, document: 
     })
 }
 
-fn full_stage(venue: &Venue, &StageSample { n_opened, n_queued, .. }: &StageSample, document: &Document) -> Option<Problem> {
+fn full_stage(
+    venue: &StageContext,
+    &StageSample { n_opened, n_queued, .. }: &StageSample,
+    document: &Document,
+) -> Option<Problem> {
     let (stage, n_sent) = (venue.stage(), n_opened + n_queued);
     (n_queued >= FEWEST && 5 * n_queued >= n_sent).then(|| {
         let message = format!("{n_queued} of {n_sent} proposals are still queued for `{}` when the pilot runs end", stage.name);

@@ -1,6 +1,6 @@
 //! What the seats that really have a say can never do: those who are elected or drawn, without the proposer, with what they hold.
 
-use super::stage_context::{SeatHolder, Venue};
+use super::stage_context::{SeatHolder, StageContext};
 use crate::scenario::{Body, Source};
 use crate::world::World;
 use folkmoot_base::rules::weight::Measure;
@@ -12,7 +12,7 @@ use std::cmp::Reverse;
 const MOST_VOTES: u64 = 200;
 
 /// All that is wrong with the seats of a stage.
-pub fn defects(world: &World, venue: &Venue) -> Vec<Defect> {
+pub fn defects(world: &World, venue: &StageContext) -> Vec<Defect> {
     let (scenario, stage, Some(body)) = (venue.scenario, venue.stage(), venue.body()) else { return Vec::new() };
     let mut seats = venue.holders(world);
     let mut found = Vec::from_iter(empty_house(venue, body, &seats));
@@ -43,7 +43,7 @@ pub fn defects(world: &World, venue: &Venue) -> Vec<Defect> {
 }
 
 /// What the rule itself finds wrong with these seats.
-fn never(venue: &Venue, body: &Body, seats: &[SeatHolder]) -> Vec<Defect> {
+fn never(venue: &StageContext, body: &Body, seats: &[SeatHolder]) -> Vec<Defect> {
     let (rule, n_seats) = (&venue.stage().mechanism, seats.len() as u32);
     // Reputation is earned as a run goes on.
     let is_fixed = !rule.weighting().basis.reads(Measure::Reputation);
@@ -62,7 +62,7 @@ fn never(venue: &Venue, body: &Body, seats: &[SeatHolder]) -> Vec<Defect> {
 }
 
 /// The same with the seats that are left when a member proposes.
-fn recusal(venue: &Venue, body: &Body, seats: &[SeatHolder]) -> Vec<Defect> {
+fn recusal(venue: &StageContext, body: &Body, seats: &[SeatHolder]) -> Vec<Defect> {
     if seats.is_empty() {
         let flaw = if venue.takes_objections() { Flaw::FutileObjections } else { Flaw::UnmetQuorum };
         let message = format!("`{}` has one seat: when its holder proposes, nobody is left to decide", body.name);
@@ -82,7 +82,7 @@ fn recusal(venue: &Venue, body: &Body, seats: &[SeatHolder]) -> Vec<Defect> {
 }
 
 /// Objections that stop nothing although there are seats enough.
-fn unheard(world: &World, venue: &Venue, body: &Body, seats: &[SeatHolder]) -> Option<Defect> {
+fn unheard(world: &World, venue: &StageContext, body: &Body, seats: &[SeatHolder]) -> Option<Defect> {
     let stage = Some(venue.stage()).filter(|_| venue.takes_objections())?;
     let rule = &stage.mechanism;
     let purse = |party: PartyId| venue.scenario.groups[world.parties().group()[party.idx()].idx()].purse;
@@ -112,16 +112,16 @@ fn unheard(world: &World, venue: &Venue, body: &Body, seats: &[SeatHolder]) -> O
 }
 
 /// The vote that objections lead to, where its no counts as much as its yes.
-fn idle_appeal<'s>(venue: &Venue<'s>) -> Option<Venue<'s>> {
+fn idle_appeal<'s>(venue: &StageContext<'s>) -> Option<StageContext<'s>> {
     let Next::Escalate(id) = venue.stage().on_block else { return None };
-    let appeal = Venue { id, ..*venue };
+    let appeal = StageContext { id, ..*venue };
     let stage = appeal.stage();
     let is_idle = stage.on_block == Next::Continue && stage.on_pass == Next::Continue;
     (is_idle && appeal.body().is_some() && !appeal.takes_objections()).then_some(appeal)
 }
 
 /// A group that has a part of the votes, a voice of its own or most seats, and nothing to weigh them by.
-fn empty_house(venue: &Venue, body: &Body, seats: &[SeatHolder]) -> Option<Defect> {
+fn empty_house(venue: &StageContext, body: &Body, seats: &[SeatHolder]) -> Option<Defect> {
     let rule = &venue.stage().mechanism;
     let has_part = |group: usize| match &body.federation {
         Some(Federation::Shares(shares)) => shares.get(group).is_some_and(|share| share.num > 0),

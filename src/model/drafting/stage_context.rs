@@ -7,7 +7,7 @@ use folkmoot_base::units::{BodyId, KindId, PartyId, ProposalId, SourceId, StageI
 
 /// A stage as the proposals of one source meet it.
 #[derive(Clone, Copy)]
-pub struct Venue<'s> {
+pub struct StageContext<'s> {
     pub scenario: &'s Scenario,
     pub source: SourceId,
     pub id: StageId,
@@ -16,22 +16,22 @@ pub struct Venue<'s> {
 /// A seat that is held: its group in the body, its holder, its weight.
 pub type SeatHolder = (usize, PartyId, Weight);
 
-impl<'s> Venue<'s> {
+impl<'s> StageContext<'s> {
     /// Every stage of a kind that has a source; once for each team where teams decide for themselves.
-    pub fn all(scenario: &'s Scenario) -> Vec<Venue<'s>> {
+    pub fn all(scenario: &'s Scenario) -> Vec<StageContext<'s>> {
         let of_source = |at: usize| {
             let stages = 0..scenario.kinds[scenario.sources[at].kind.idx()].route.len();
-            stages.map(move |idx| Venue { scenario, source: SourceId::at(at), id: StageId::at(idx) })
+            stages.map(move |idx| StageContext { scenario, source: SourceId::at(at), id: StageId::at(idx) })
         };
-        let mut all: Vec<Venue> = (0..scenario.sources.len()).flat_map(of_source).collect();
-        all.sort_by_key(Venue::key);
+        let mut all: Vec<StageContext> = (0..scenario.sources.len()).flat_map(of_source).collect();
+        all.sort_by_key(StageContext::key);
         all.dedup_by_key(|venue| venue.key());
         all
     }
 
     /// A stage as one proposal meets it.
-    pub fn of(world: &World<'s>, proposal: ProposalId, id: StageId) -> Venue<'s> {
-        Venue { scenario: world.scenario(), source: world.proposals().source()[proposal.idx()], id }
+    pub fn of(world: &World<'s>, proposal: ProposalId, id: StageId) -> StageContext<'s> {
+        StageContext { scenario: world.scenario(), source: world.proposals().source()[proposal.idx()], id }
     }
 
     /// What tells it from others.

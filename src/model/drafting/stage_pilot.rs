@@ -5,7 +5,7 @@
 
 use super::pilot::Observations;
 use super::reach::ways;
-use super::stage_context::Venue;
+use super::stage_context::StageContext;
 use crate::control::{CostBand, bands};
 use crate::scenario::{Distribution, Scenario};
 use folkmoot_base::rules::Next;
@@ -16,7 +16,7 @@ use folkmoot_base::units::{Money, Ticks};
 const IDEAS: f64 = 12.0;
 
 /// The scenario in which all that is of the stage's kind is sent to it; `None` where no way leads there.
-pub fn rehearsal(venue: &Venue, trial: &Observations) -> Option<Scenario> {
+pub fn rehearsal(venue: &StageContext, trial: &Observations) -> Option<Scenario> {
     let mut scenario = venue.scenario.clone();
     let kind = &mut scenario.kinds[venue.kind().idx()];
     let usual = scenario.sources[venue.source.idx()].cost.median();
@@ -35,7 +35,7 @@ pub fn rehearsal(venue: &Venue, trial: &Observations) -> Option<Scenario> {
         let stage = &mut kind.route[id.idx()];
         (stage.on_pass, stage.on_block, stage.on_lapse, stage.one_per) = (next, next, next, None);
         stage.at_a_time = (id == venue.id && !stage.at_meeting && !stage.mechanism.is_joint()).then_some(1);
-        let seen = trial.stages.get(&Venue { id, ..*venue }.key());
+        let seen = trial.stages.get(&StageContext { id, ..*venue }.key());
         if id != venue.id && seen.is_some_and(|sample| 2 * sample.n_ended < sample.n_opened) {
             stage.lapses_after = Some(Ticks(1));
         }

@@ -1,7 +1,7 @@
 //! What too few read, or too few vote on, as trial runs show it.
 
 use super::pilot::{FEWEST, Observations, Pilot, StageSample};
-use super::stage_context::Venue;
+use super::stage_context::StageContext;
 use super::stage_pilot::rehearsal;
 use super::{RARE, amended, honest, percent};
 use crate::scenario::{Body, Length, Scenario, has_deadline};
@@ -25,7 +25,7 @@ const SENT: &str = " (tested with extra proposals)";
 /// What the runs show, but for what follows from a fault of the same stage that is `known`; and the stages that could not be tried.
 pub fn defects(scenario: &Scenario, trial: &Observations, pilot: &mut Pilot, known: &[Defect]) -> (Vec<Defect>, Vec<String>) {
     let (mut found, mut untried) = (Vec::<Defect>::new(), Vec::new());
-    for venue in Venue::all(scenario) {
+    for venue in StageContext::all(scenario) {
         let Some(body) = venue.body() else { continue };
         let (stage, place, seen) = (venue.stage(), venue.path(""), trial.stages.get(&venue.key()));
         let causes = [Flaw::UnmetQuorum, Flaw::ShortWindow, Flaw::FutileObjections, Flaw::UnheldWeight];
@@ -42,8 +42,8 @@ pub fn defects(scenario: &Scenario, trial: &Observations, pilot: &mut Pilot, kno
         }
         let is_rare = seen.is_none_or(|sample| !sample.is_clear() && sample.n_ended < 2 * FEWEST);
         let mut try_under = |scenario: &Scenario| {
-            let rehearsal = if is_rare { Some(rehearsal(&Venue { scenario, ..venue }, trial)?) } else { None };
-            pilot.sample(&Venue { scenario: rehearsal.as_ref().unwrap_or(scenario), ..venue })
+            let rehearsal = if is_rare { Some(rehearsal(&StageContext { scenario, ..venue }, trial)?) } else { None };
+            pilot.sample(&StageContext { scenario: rehearsal.as_ref().unwrap_or(scenario), ..venue })
         };
         // Where nothing is carried out, no reputation is earned.
         let rehearsed = is_rare.then(|| try_under(scenario)).flatten().filter(|sample| sample.has_weight);
@@ -61,7 +61,7 @@ pub fn defects(scenario: &Scenario, trial: &Observations, pilot: &mut Pilot, kno
     (found, untried)
 }
 
-fn weightless(venue: &Venue, body: &Body, sample: &StageSample) -> Option<Defect> {
+fn weightless(venue: &StageContext, body: &Body, sample: &StageSample) -> Option<Defect> {
     let rule = &venue.stage().mechanism;
     let message = format!("no seat of `{}` has any voting weight in the pilot runs", body.name);
     let is_capped = rule.weighting().cap.is_some_and(|cap| cap.num == 0);
@@ -71,7 +71,7 @@ fn weightless(venue: &Venue, body: &Body, sample: &StageSample) -> Option<Defect
 }
 
 /// Without a deadline, what too few answer does not fail: it stays.
-fn endless(venue: &Venue, sample: &StageSample, trial: &Observations) -> Option<Defect> {
+fn endless(venue: &StageContext, sample: &StageSample, trial: &Observations) -> Option<Defect> {
     let (stage, &StageSample { n_opened, n_ended, n_passed, .. }) = (venue.stage(), sample);
     let rule = &stage.mechanism;
     let waits = venue.deadline().is_none()
@@ -94,7 +94,7 @@ fn endless(venue: &Venue, sample: &StageSample, trial: &Observations) -> Option<
     })
 }
 
-fn quorum(venue: &Venue, sample: &StageSample, hurdles: &[QuorumCheck]) -> Option<Defect> {
+fn quorum(venue: &StageContext, sample: &StageSample, hurdles: &[QuorumCheck]) -> Option<Defect> {
     let (QuorumCheck { key, counted, lowered, .. }, n) = (*hurdles.first()?, hurdles.len());
     let met = hurdles.iter().filter(|hurdle| hurdle.is_met).count();
     let (does, is_turnout) = match counted {
@@ -122,7 +122,7 @@ fn quorum(venue: &Venue, sample: &StageSample, hurdles: &[QuorumCheck]) -> Optio
         Next::Escalate(id) if key == "quorum" => {
             format!(
                 "a proposal that misses the quorum goes to `{}`, so this first vote only adds delay; unless that is intended, ",
-                Venue { id, ..*venue }.stage().name
+                StageContext { id, ..*venue }.stage().name
             )
         }
         Next::Continue if key == "quorum" => {
@@ -137,7 +137,7 @@ fn quorum(venue: &Venue, sample: &StageSample, hurdles: &[QuorumCheck]) -> Optio
 }
 
 /// Whether what lapses before a body comes before it again here, and `turnout` says both times who takes part.
-fn calls_the_same_again(venue: &Venue) -> bool {
+fn calls_the_same_again(venue: &StageContext) -> bool {
     let (scenario, stage) = (venue.scenario, venue.stage());
     let is_first_call =
         |first: &Stage| first.on_lapse == Next::Escalate(venue.id) && first.decider == stage.decider && has_deadline(first);
@@ -148,7 +148,7 @@ fn calls_the_same_again(venue: &Venue) -> bool {
 }
 
 fn window(
-    venue: &Venue,
+    venue: &StageContext,
     body: &Body,
     sample: &StageSample,
     try_under: impl FnMut(&Scenario) -> Option<StageSample>,
@@ -184,7 +184,7 @@ fn window(
 
 /// The shortest of some usual windows under which most proposals are read.
 fn long_enough(
-    venue: &Venue,
+    venue: &StageContext,
     limit: Ticks,
     path: &str,
     mut try_under: impl FnMut(&Scenario) -> Option<StageSample>,

@@ -3,7 +3,7 @@
 use super::World;
 use crate::event::{Ballot, Event};
 use crate::world::attention::readers::{Act, Marks};
-use crate::world::decisions::proposal_state::{Slot, Standing};
+use crate::world::decisions::proposal_state::{ProposalState, Slot};
 use crate::world::money::stakes::On;
 use folkmoot_base::rules::Asks;
 use folkmoot_base::rules::choice::Mark;
@@ -34,13 +34,13 @@ pub enum Intent {
 impl World<'_> {
     /// Carries out what agents want, in the order given. No tally depends on that order.
     pub(crate) fn apply(&mut self, intents: &[Intent]) {
-        let n_before = self.court.n_objections();
+        let n_before = self.objections.n_objections();
         for intent in intents {
             match *intent {
                 Intent::Vote(party, slot, choice, ground) if self.may_act(party, slot) => {
-                    let is_first = self.standings[slot.idx()].readers.act[party.idx()] == Act::None;
+                    let is_first = self.states[slot.idx()].readers.act[party.idx()] == Act::None;
                     let accuses = is_first && ground == Some(Ground::SelfDealing);
-                    self.standings[slot.idx()].sitting.accusers += u32::from(accuses);
+                    self.states[slot.idx()].stage_state.accusers += u32::from(accuses);
                     self.vote(party, slot, choice);
                 }
                 Intent::Mark(party, slot, mark) => self.mark(party, slot, mark),
@@ -53,40 +53,40 @@ impl World<'_> {
                 Intent::Vote(..) | Intent::Object(..) => {}
             }
         }
-        self.court.sort_from(n_before, &self.standings);
+        self.objections.sort_from(n_before, &self.states);
     }
 
     /// Whoever has read a proposal and done nothing lets it pass in silence.
     pub(in crate::world) fn let_pass(&mut self) {
-        let World { fresh, standings, .. } = self;
-        fresh.iter().for_each(|(party, slot)| standings[slot.idx()].readers.marks[party.idx()].clear(Marks::MAY_ACT));
+        let World { fresh, states, .. } = self;
+        fresh.iter().for_each(|(party, slot)| states[slot.idx()].readers.marks[party.idx()].clear(Marks::MAY_ACT));
     }
 
     /// A party acts once in a stage, even if it is asked twice in a day: as a judge of another's objection and at the table.
     fn may_act(&self, party: PartyId, slot: Slot) -> bool {
-        self.standings[slot.idx()].readers.has(party, Marks::MAY_ACT)
+        self.states[slot.idx()].readers.has(party, Marks::MAY_ACT)
     }
 
     fn has_acted(&mut self, party: PartyId, slot: Slot) {
-        let standing = &mut self.standings[slot.idx()];
-        let may = standing.readers.marks[party.idx()].take(Marks::MAY_ACT);
+        let state = &mut self.states[slot.idx()];
+        let may = state.readers.marks[party.idx()].take(Marks::MAY_ACT);
         debug_assert!(may, "a party acts once in a stage");
     }
 
     fn vote(&mut self, party: PartyId, slot: Slot, choice: Ballot) {
         self.has_acted(party, slot);
-        let standing = &mut self.standings[slot.idx()];
-        if self.now >= standing.sitting.only_no_from && !matches!(choice, Ballot::No | Ballot::Veto) {
+        let state = &mut self.states[slot.idx()];
+        if self.now >= state.stage_state.only_no_from && !matches!(choice, Ballot::No | Ballot::Veto) {
             return;
         }
-        standing.sitting.touched = true;
-        let Standing { readers, sitting, .. } = standing;
-        let (p, weight, count) = (party.idx(), sitting.weight[party.idx()], &mut sitting.count);
+        state.stage_state.touched = true;
+        let ProposalState { readers, stage_state, .. } = state;
+        let (p, weight, count) = (party.idx(), stage_state.weight[party.idx()], &mut stage_state.count);
         match readers.act[p] {
             Act::Yes => count.yes.take(weight),
             Act::No => count.no.take(weight),
             Act::Abstain => count.abstain.take(weight),
-            Act::Veto => [&mut count.no, &mut sitting.objections].into_iter().for_each(|side| side.take(weight)),
+            Act::Veto => [&mut count.no, &mut stage_state.objections].into_iter().for_each(|side| side.take(weight)),
             Act::None | Act::Judged | Act::Stands => {}
         }
         let (side, act) = match choice {
@@ -94,21 +94,21 @@ impl World<'_> {
             Ballot::No => (&mut count.no, Act::No),
             Ballot::Abstain => (&mut count.abstain, Act::Abstain),
             Ballot::Veto => {
-                sitting.objections.add(weight);
+                stage_state.objections.add(weight);
                 (&mut count.no, Act::Veto)
             }
         };
         side.add(weight);
         if std::mem::replace(&mut readers.act[p], act) != act {
-            self.events.push(Event::Voted(party, standing.proposal, choice));
+            self.events.push(Event::Voted(party, state.proposal, choice));
         }
         if choice == Ballot::Yes {
             readers.marks[p].set(Marks::APPROVED);
-            if sitting.for_hat {
+            if stage_state.for_hat {
                 // No longer of what is in force.
-                let (proposal, stage) = (standing.proposal, sitting.stage);
+                let (proposal, stage) = (state.proposal, stage_state.stage);
                 let row = self.row_of_kind(proposal, stage);
-                self.hats.withdraw(party, row);
+                self.incumbents.withdraw(party, row);
             }
         }
     }
@@ -120,12 +120,12 @@ impl World<'_> {
             self.has_acted(party, slot);
             return;
         }
-        let standing = &mut self.standings[slot.idx()];
-        standing.readers.marks[party.idx()].set(Marks::OBJECTED);
-        standing.sitting.accusers += u32::from(ground == Ground::SelfDealing);
-        standing.sitting.touched = true;
-        let proposal = standing.proposal;
-        self.climate.note_objection(party, proposal);
+        let state = &mut self.states[slot.idx()];
+        state.readers.marks[party.idx()].set(Marks::OBJECTED);
+        state.stage_state.accusers += u32::from(ground == Ground::SelfDealing);
+        state.stage_state.touched = true;
+        let proposal = state.proposal;
+        self.sentiment.note_objection(party, proposal);
         self.events.push(Event::Objected(party, proposal, ground));
         let verdict = self.file_objection(stage, (party, slot), ground);
         if let Some(stands) = verdict {

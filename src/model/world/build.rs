@@ -6,11 +6,11 @@ use super::{Ideals, Judging, Parties, World};
 use crate::reuse::{emptied, with_defaults};
 use crate::scenario::expected_merit::{evidence_weights, mean_of_submitted};
 use crate::scenario::{BodyKind, Distribution, Group, Scenario};
-use crate::world::attention::reading_queue::Desk;
+use crate::world::attention::reading_queue::ReadingQueue;
 use crate::world::decisions::funding_rounds::Rounds;
-use crate::world::members::protest::Unrest;
+use crate::world::members::protest::ProtestState;
 use crate::world::work::cells::Team;
-use crate::world::work::position::Compass;
+use crate::world::work::position::Position;
 use folkmoot_base::dice::{Dice, Key, Purpose, Stream, axes};
 use folkmoot_base::math;
 use folkmoot_base::units::{GroupId, Money, PartyId, Point, Weight, distance_squared};
@@ -26,23 +26,23 @@ impl<'s> World<'s> {
             scenario,
             replicate,
             dice: Dice::new(scenario.seed, replicate),
-            compass: Compass::new(scenario),
-            unrest: Unrest::new(scenario.organisation.protest);
-            now, pairs, parties, proposals, standings, fresh, events, ideals, seats, offices, delegates, panel, desk, hall,
-            arrivals, docket, queues, court, shortlist, rounds, hats, participation, pivotal, treasury, stakes, teams, walks,
-            sway, climate, concerns, exits, watch, plot, lobby, locks
+            position: Position::new(scenario),
+            protest_state: ProtestState::new(scenario.organisation.protest);
+            now, pairs, parties, proposals, states, fresh, events, ideals, seats, elected_seats, delegates, panel, reading_queue, agendas,
+            arrivals, open_proposals, queues, objections, shortlist, rounds, incumbents, participation, pivotal, treasury, stakes, teams, walks,
+            funder_influence, sentiment, concerns, exits, watch, plot, admission_queue, locks
         })
     }
 
     /// Puts the world of a replicate before its first tick, in the buffers of the last one.
     pub(crate) fn restart(&mut self, replicate: u64) {
-        self.restart_docket();
+        self.restart_open_proposals();
         *self = World {
             rounds: take(&mut self.rounds).map(Rounds::restarted).or_else(|| Rounds::of(self.scenario)),
             ..emptied!(self as World:
-                parties, proposals, fresh, events, arrivals, court, sway, concerns, exits, watch, plot, lobby, locks;
-                standings, ideals, seats, offices, delegates, panel, desk, hall, docket, queues, shortlist, hats, participation,
-                pivotal, treasury, stakes, teams, walks, climate;
+                parties, proposals, fresh, events, arrivals, objections, funder_influence, concerns, exits, watch, plot, admission_queue, locks;
+                states, ideals, seats, elected_seats, delegates, panel, reading_queue, agendas, open_proposals, queues, shortlist, incumbents, participation,
+                pivotal, treasury, stakes, teams, walks, sentiment;
                 ..World::empty(self.scenario, replicate))
         };
         self.settle();
@@ -55,9 +55,9 @@ impl<'s> World<'s> {
         self.begin_plot();
         self.make_room();
         let submitted = mean_of_submitted(scenario);
-        self.climate.restart(scenario.groups.iter().map(|group| group.trust.unwrap_or(submitted)));
+        self.sentiment.restart(scenario.groups.iter().map(|group| group.trust.unwrap_or(submitted)));
         // Whoever joins expects something of it: a party that starts from nothing would leave before anything was done.
-        let (parties, trust) = (&mut self.parties, self.climate.trust());
+        let (parties, trust) = (&mut self.parties, self.sentiment.trust());
         parties.satisfaction.iter_mut().zip(&parties.group).for_each(|(felt, group)| *felt = trust[group.idx()]);
         self.teams.resize_with(scenario.cells.len(), Team::default);
         for (team, cell) in self.teams.iter_mut().zip(&scenario.cells) {
@@ -65,10 +65,10 @@ impl<'s> World<'s> {
         }
         self.walks.restart(scenario, &self.dice);
         self.open_treasury();
-        self.hall.restart(scenario.bodies.len());
+        self.agendas.restart(scenario.bodies.len());
         self.participation.restart(self.seats.n_rows());
         self.queues.restart(self.seats.n_rows());
-        self.hats.restart(self.seats.n_rows());
+        self.incumbents.restart(self.seats.n_rows());
         self.stakes.restart(&self.parties.purse);
         self.restart_arrivals();
     }
@@ -93,18 +93,18 @@ impl<'s> World<'s> {
     fn populate(&mut self) {
         let scenario = self.scenario;
         let dice = if scenario.people_fixed { Dice::new(scenario.seed, FIXED_PEOPLE) } else { self.dice.clone() };
-        let World { parties, ideals, desk, seats, offices, delegates, .. } = self;
+        let World { parties, ideals, reading_queue, seats, elected_seats, delegates, .. } = self;
         ideals.restart(scenario.space.axes as usize);
-        desk.clear();
+        reading_queue.clear();
         parties.make_room(scenario.groups.iter().map(|group| group.count as usize).sum());
         let mut room = Room { money: ROOM, weight: ROOM };
         for (idx, group) in scenario.groups.iter().enumerate() {
             let id = GroupId::at(idx);
-            Settlers { scenario, dice: &dice, id, group }.arrive(parties, ideals, desk, &mut room);
+            Settlers { scenario, dice: &dice, id, group }.arrive(parties, ideals, reading_queue, &mut room);
         }
         seats.restart(scenario);
         seats.lay_out(scenario, parties);
-        offices.restart(scenario, |body| seats.n_seats(body));
+        elected_seats.restart(scenario, |body| seats.n_seats(body));
         delegates.restart(scenario, &dice);
     }
 }
@@ -118,7 +118,7 @@ struct Settlers<'s> {
 }
 
 impl Settlers<'_> {
-    fn arrive(&self, parties: &mut Parties, ideals: &mut Ideals, desk: &mut Desk, room: &mut Room) {
+    fn arrive(&self, parties: &mut Parties, ideals: &mut Ideals, reading_queue: &mut ReadingQueue, room: &mut Room) {
         let Settlers { scenario, group, id, .. } = self;
         let days = scenario.clock.days_per_tick();
         let mut attention = self.draws(Purpose::Attention, &group.attention);
@@ -162,7 +162,7 @@ impl Settlers<'_> {
             parties.protests.push(false);
             parties.purse.extend(has_purses.then_some(group.purse));
             parties.reputation.extend(scenario.organisation.reputation.map(|rule| rule.start));
-            desk.add(row.attention.unwrap_or_else(&mut attention).max(0.0) * days, group.alone);
+            reading_queue.add(row.attention.unwrap_or_else(&mut attention).max(0.0) * days, group.alone);
         }
     }
 

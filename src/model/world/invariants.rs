@@ -40,27 +40,27 @@ impl World<'_> {
             return Err(Breach::Stakes);
         }
         let positions = [self.course(), self.purpose()].into_iter().chain(self.teams.iter().map(|team| &team.position)).flatten();
-        if !positions.chain(self.climate.trust()).all(|number| number.is_finite()) {
+        if !positions.chain(self.sentiment.trust()).all(|number| number.is_finite()) {
             return Err(Breach::NotFinite);
         }
         let motivated = |team: &Team| (MOTIVATION.0..=MOTIVATION.1).contains(&team.motivation);
         if !self.teams.iter().all(motivated) {
             return Err(Breach::Motivation);
         }
-        for slot in self.docket.open() {
-            let standing = &self.standings[slot.idx()];
+        for slot in self.open_proposals.open() {
+            let state = &self.states[slot.idx()];
             // Vetoes are among the ballots against.
-            let objections = if standing.sitting.takes_vetoes { Side::default() } else { standing.sitting.objections };
-            let acted = standing.sitting.count.cast() + objections + standing.sitting.pending;
-            let entitled = standing.sitting.electorate;
-            if standing.sitting.live && (acted.seats > entitled.seats || acted.weight > entitled.weight) {
+            let objections = if state.stage_state.takes_vetoes { Side::default() } else { state.stage_state.objections };
+            let acted = state.stage_state.count.cast() + objections + state.stage_state.pending;
+            let entitled = state.stage_state.electorate;
+            if state.stage_state.live && (acted.seats > entitled.seats || acted.weight > entitled.weight) {
                 return Err(Breach::Electorate);
             }
-            if self.proposals.outcome[standing.proposal.idx()].is_some() {
+            if self.proposals.outcome[state.proposal.idx()].is_some() {
                 return Err(Breach::Lost);
             }
         }
-        let undecided = self.proposals.count() - self.docket.n_decided();
-        if undecided != self.docket.open().len() { Err(Breach::Lost) } else { Ok(()) }
+        let undecided = self.proposals.count() - self.open_proposals.n_decided();
+        if undecided != self.open_proposals.open().len() { Err(Breach::Lost) } else { Ok(()) }
     }
 }

@@ -61,7 +61,7 @@ pub struct World<'s> {
     // The common books.
     parties: Parties,
     proposals: Proposals,
-    standings: Vec<decisions::proposal_state::Standing>,
+    states: Vec<decisions::proposal_state::ProposalState>,
     fresh: Vec<(PartyId, Slot)>,
     events: Vec<Event>,
 
@@ -69,21 +69,21 @@ pub struct World<'s> {
     ideals: members::ideal_points::Ideals,
     seats: members::seats::Seats,
     locks: decisions::locks::Locks,
-    offices: members::elections::Offices,
+    elected_seats: members::elections::ElectedSeats,
     delegates: members::delegated_votes::Delegates,
     panel: members::drawn_panels::Panel,
-    desk: attention::reading_queue::Desk,
-    hall: attention::meetings::Hall,
+    reading_queue: attention::reading_queue::ReadingQueue,
+    agendas: attention::meetings::Agendas,
 
     // The way of a proposal.
     arrivals: Vec<decisions::submission::Arrivals>,
-    lobby: decisions::admission_queue::Lobby,
-    docket: decisions::open_proposals::Docket,
+    admission_queue: decisions::admission_queue::AdmissionQueue,
+    open_proposals: decisions::open_proposals::OpenProposals,
     queues: decisions::stage_queues::Queues,
-    court: decisions::objection_rulings::Court,
+    objections: decisions::objection_rulings::PendingObjections,
     shortlist: attention::ballot_review::Shortlist,
     rounds: Option<Box<decisions::funding_rounds::Rounds>>,
-    hats: decisions::continuous_approval::Hats,
+    incumbents: decisions::continuous_approval::Incumbents,
     participation: decisions::participation::Participation,
     pivotal: decisions::pivotal::Scratch,
 
@@ -91,19 +91,19 @@ pub struct World<'s> {
     treasury: money::treasury::Treasury,
     stakes: money::stakes::Stakes,
     teams: Vec<work::cells::Team>,
-    compass: work::position::Compass,
-    walks: work::drift::Walks,
-    sway: members::funder_influence::Sway,
+    position: work::position::Position,
+    walks: work::drift::RandomWalks,
+    funder_influence: members::funder_influence::FunderInfluence,
 
     // What people make of it.
-    climate: members::satisfaction::Climate,
+    sentiment: members::satisfaction::Sentiment,
     concerns: attention::vigilance::Concerns,
-    unrest: members::protest::Unrest,
+    protest_state: members::protest::ProtestState,
     exits: members::exits::Exits,
 
     // The adversary.
-    watch: adversary::capture::Watch,
-    plot: adversary::Plot,
+    watch: adversary::capture::CaptureMonitor,
+    plot: adversary::AdversaryState,
 }
 
 impl<'s> World<'s> {
@@ -124,12 +124,12 @@ impl<'s> World<'s> {
 
     /// What the organisation is doing, a point in issue space.
     pub fn course(&self) -> &Point {
-        self.compass.course()
+        self.position.course()
     }
 
     /// What its constituents need, a point in issue space.
     pub fn purpose(&self) -> &Point {
-        self.compass.purpose()
+        self.position.purpose()
     }
 
     /// Parties by [`folkmoot_base::units::PartyId`].
@@ -159,7 +159,7 @@ impl<'s> World<'s> {
 
     /// Proposals in their route.
     pub fn n_open(&self) -> usize {
-        self.docket.open().len()
+        self.open_proposals.open().len()
     }
 
     /// Pairs of a party that is there and an open proposal, summed over the days so far: the work that there was to do.
@@ -206,7 +206,7 @@ impl<'s> World<'s> {
     /// Ends a tick.
     pub(crate) fn end_tick(&mut self) {
         let n_active = self.parties.active.len() - self.exits.n_gone();
-        self.pairs += n_active as u64 * self.docket.open().len() as u64;
+        self.pairs += n_active as u64 * self.open_proposals.open().len() as u64;
         self.now.0 += 1;
     }
 }

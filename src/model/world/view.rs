@@ -4,7 +4,7 @@ use super::{Hearing, Judging, Parties, World};
 use crate::scenario::Group;
 use crate::world::attention::readers::Marks;
 use crate::world::attention::vigilance::typical_loss;
-use crate::world::decisions::proposal_state::{Slot, Standing};
+use crate::world::decisions::proposal_state::{ProposalState, Slot};
 use crate::world::decisions::submission::Idea;
 use crate::world::members::satisfaction::own_benefit;
 use folkmoot_base::dice::Purpose;
@@ -41,7 +41,7 @@ pub struct Matter<'w> {
     pub asks: Asks,
     /// Whether the ballot offers "no with veto".
     pub may_veto: bool,
-    standing: &'w Standing,
+    state: &'w ProposalState,
     /// The course if it is carried out.
     ahead: Point,
     risk: f64,
@@ -98,15 +98,15 @@ impl<'w> View<'w> {
 
     /// An open proposal, for those who look at it.
     pub fn matter(&self, slot: Slot) -> Matter<'w> {
-        let World { standings, proposals, compass, .. } = self.world;
-        let standing = &standings[slot.idx()];
-        let at = standing.proposal.idx();
+        let World { states, proposals, position, .. } = self.world;
+        let state = &states[slot.idx()];
+        let at = state.proposal.idx();
         Matter {
             slot,
             asks: self.world.stage(slot).mechanism.asks(),
-            may_veto: standing.sitting.takes_vetoes,
-            standing,
-            ahead: moved(compass.course(), &self.world.step_now(at)),
+            may_veto: state.stage_state.takes_vetoes,
+            state,
+            ahead: moved(position.course(), &self.world.step_now(at)),
             risk: proposals.risk[at],
             merit: proposals.merit[at],
             loss: proposals.loss[at],
@@ -133,14 +133,14 @@ impl<'w> View<'w> {
     /// Everybody with a chair in the body that a proposal lies before: whoever sat there when it came may have a say still.
     pub fn voters(&self, slot: Slot) -> impl Iterator<Item = PartyId> + 'w {
         let world = self.world;
-        let body = world.seats.row(world.standings[slot.idx()].sitting.row).body;
+        let body = world.seats.row(world.states[slot.idx()].stage_state.row).body;
         let members = body.into_iter().flat_map(move |body| world.seats.chairs(body));
         members.filter(move |party| world.parties.active[party.idx()])
     }
 
     /// Whether a party has a say on a proposal and has read it.
     pub fn has_read(&self, party: PartyId, slot: Slot) -> bool {
-        self.world.standings[slot.idx()].readers.marks[party.idx()].only(Marks::READ | Marks::SEATED, Marks::NONE)
+        self.world.states[slot.idx()].readers.marks[party.idx()].only(Marks::READ | Marks::SEATED, Marks::NONE)
     }
 
     /// The group of a party.
@@ -153,9 +153,9 @@ impl<'w> View<'w> {
     #[inline]
     pub fn crowd(&self, group: GroupId, source: SourceId) -> Crowd {
         let Group { first, tolerance, stake, rho, .. } = self.world.scenario.groups[group.idx()];
-        let World { parties, climate, .. } = self.world;
+        let World { parties, sentiment, .. } = self.world;
         let own_benefit = own_benefit(self.world.scenario, group, source);
-        Crowd { tolerance, stake, rho, own_benefit, leads: parties.leads[first.idx()], trust: climate.trust()[group.idx()] }
+        Crowd { tolerance, stake, rho, own_benefit, leads: parties.leads[first.idx()], trust: sentiment.trust()[group.idx()] }
     }
 
     /// How bad a proposal must look before a party objects, units of merit.
@@ -180,7 +180,7 @@ impl<'w> View<'w> {
     #[inline(always)]
     pub fn evidence(&self, party: PartyId, matter: &Matter) -> Evidence {
         let (shared, own) = matter.error;
-        let error = shared + own * matter.standing.readers.number[party.idx()];
+        let error = shared + own * matter.state.readers.number[party.idx()];
         evidence(&self.world.parties.judging[party.idx()], error, matter.merit, matter.loss)
     }
 
@@ -210,27 +210,27 @@ impl<'w> View<'w> {
     /// What bodies have let pass today, each with its readers: members who know what it is.
     pub fn let_pass(&self) -> impl Iterator<Item = (Slot, impl Iterator<Item = PartyId>)> {
         self.world.concerns.passed().iter().map(move |(slot, body)| {
-            let readers = &self.world.standings[slot.idx()].readers;
+            let readers = &self.world.states[slot.idx()].readers;
             (*slot, self.members(*body).filter(move |party| readers.has(*party, Marks::READ)))
         })
     }
 
     /// Whether a party that sees a theft tells others of it.
     pub fn speaks_up(&self, party: PartyId, matter: &Matter) -> bool {
-        let lineage = self.world.proposals.lineage[matter.standing.proposal.idx()].0;
+        let lineage = self.world.proposals.lineage[matter.state.proposal.idx()].0;
         self.world.luck_of(party, Purpose::Candour, lineage) < self.world.scenario.organisation.vigilance.candour.value()
     }
 
     /// What is judged at a hearing, of which proposal, and by whom.
     pub fn hearing(&self, hearing: &Hearing) -> (Ground, Slot, &'w [PartyId]) {
-        self.world.court.hearing(hearing)
+        self.world.objections.hearing(hearing)
     }
 
     /// Whether a party is behind a proposal: it brought it forward, or works for whoever did. Only insiders know the adversary's, and
     /// they know of no other plan.
     #[inline(always)]
     pub fn is_behind(&self, party: PartyId, matter: &Matter) -> bool {
-        let is_paid = || self.world.parties.bought[party.idx()] || self.world.is_bribed(party, matter.standing.proposal);
+        let is_paid = || self.world.parties.bought[party.idx()] || self.world.is_bribed(party, matter.state.proposal);
         if matter.adversary { is_paid() } else { matter.proposer == party }
     }
 
@@ -346,10 +346,10 @@ impl<'w> View<'w> {
     /// By how much a course that would be `ahead` is nearer to what a party wants; whoever leads gives way to those who pay.
     #[inline(always)]
     fn course_gain(&self, party: PartyId, ahead: &Point, leads: bool) -> f64 {
-        let World { ideals, sway, compass, .. } = self.world;
-        let course = compass.course();
+        let World { ideals, funder_influence, position, .. } = self.world;
+        let course = position.course();
         if leads {
-            let wish = sway.bend(&ideals.of(party));
+            let wish = funder_influence.bend(&ideals.of(party));
             distance_squared(course, &wish) - distance_squared(ahead, &wish)
         } else {
             ideals.nearer(party, course, ahead)

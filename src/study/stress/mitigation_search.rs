@@ -44,7 +44,7 @@ struct Candidate {
 }
 
 /// What all steps share.
-struct Inquest<'i, 'a> {
+struct MitigationSearch<'i, 'a> {
     lab: &'i mut Lab<'a>,
     /// Of both adversaries.
     terms: [Terms; 2],
@@ -59,7 +59,7 @@ struct Inquest<'i, 'a> {
 pub fn remedies(lab: &mut Lab, scenario: &Scenario, terms: &Terms, holes: &Holes) -> Result<Option<Remedies>, Halt> {
     let Some(worst) = holes.holes.first() else { return Ok(None) };
     let means = Money(two_digits(1.2 * worst.outlay * Money::MAJOR as f64)).min(terms.budget.unwrap_or(Money(u64::MAX)));
-    let mut inquest = Inquest {
+    let mut search = MitigationSearch {
         lab,
         terms: [Terms { budget: Some(means), ..terms.clone() }, terms.clone()],
         holes,
@@ -78,31 +78,31 @@ pub fn remedies(lab: &mut Lab, scenario: &Scenario, terms: &Terms, holes: &Holes
     let mut as_it_is = candidate((Amendment::default(), scenario.clone()));
     let all: Vec<Candidate> = amendments::all(scenario, &worst.adversary.insiders).into_iter().map(candidate).collect();
     let n_tried = all.len();
-    let mut field = inquest.bearable(&as_it_is, all)?;
+    let mut field = search.bearable(&as_it_is, all)?;
     let n_too_costly = n_tried - field.len();
     let seconds = field.clone();
-    let mut patches = inquest.sift(&as_it_is, &mut field)?;
-    inquest.rank(&mut field, "known plans", terms.runs / 4)?;
+    let mut patches = search.sift(&as_it_is, &mut field)?;
+    search.rank(&mut field, "known plans", terms.runs / 4)?;
     shorten(&mut field, 2 * N_FINALISTS, 4);
-    inquest.replan(&mut field, "first answers", terms.runs * 2 / 3)?;
+    search.replan(&mut field, "first answers", terms.runs * 2 / 3)?;
     shorten(&mut field, N_FINALISTS, 2);
-    inquest.replan(&mut field, "new plans", terms.runs)?;
+    search.replan(&mut field, "new plans", terms.runs)?;
 
     let n_faults = Amendment::default().apply(scenario).map_or(0, |(_, n_faults)| n_faults);
     let with_best = |second: Candidate| {
         let both = field.first()?.change.and(&second.change)?;
         both.apply(scenario).filter(|(_, own)| *own <= n_faults).map(|(rules, _)| candidate((both, rules)))
     };
-    let mut pairs = inquest.bearable(&as_it_is, seconds.into_iter().filter_map(with_best).collect())?;
-    inquest.rank(&mut pairs, "known plans", terms.runs / 3)?;
+    let mut pairs = search.bearable(&as_it_is, seconds.into_iter().filter_map(with_best).collect())?;
+    search.rank(&mut pairs, "known plans", terms.runs / 3)?;
     pairs.truncate(2);
-    inquest.replan(&mut pairs, "new plans", terms.runs / 2)?;
+    search.replan(&mut pairs, "new plans", terms.runs / 2)?;
 
-    inquest.rank(&mut field, "pairs", terms.runs / 5)?;
-    inquest.rank(std::slice::from_mut(&mut as_it_is), "pairs", terms.runs / 20)?;
+    search.rank(&mut field, "pairs", terms.runs / 5)?;
+    search.rank(std::slice::from_mut(&mut as_it_is), "pairs", terms.runs / 20)?;
 
-    let mut baseline = inquest.verdict(&as_it_is)?;
-    let mut verdict = |one| inquest.verdict(one).map(|remedy| remedy.against(&baseline));
+    let mut baseline = search.verdict(&as_it_is)?;
+    let mut verdict = |one| search.verdict(one).map(|remedy| remedy.against(&baseline));
     let mut changes = best_first(field.iter().map(&mut verdict).collect::<Result<_, Halt>>()?);
     // The few runs of the sifting may have erred either way.
     changes.retain(|change| change.helps() || change.hinders(worst));
@@ -115,7 +115,7 @@ pub fn remedies(lab: &mut Lab, scenario: &Scenario, terms: &Terms, holes: &Holes
     let rules_of =
         |remedy: &Remedy| &field.iter().chain(&pairs).find(|one| one.change == remedy.change).unwrap_or(&as_it_is).rules;
     let drawn = [&mut baseline].into_iter().chain(changes.iter_mut().take(2)).chain(&mut pair);
-    inquest.curves(&mut drawn.map(|remedy| (rules_of(remedy), remedy)).collect::<Vec<_>>(), means)?;
+    search.curves(&mut drawn.map(|remedy| (rules_of(remedy), remedy)).collect::<Vec<_>>(), means)?;
     Ok(Some(Remedies { means: means.major(), baseline, changes, pair, patches, n_tried, n_too_costly }))
 }
 
@@ -137,7 +137,7 @@ fn best_first(mut changes: Vec<Remedy>) -> Vec<Remedy> {
     changes
 }
 
-impl Inquest<'_, '_> {
+impl MitigationSearch<'_, '_> {
     /// Those under which honest work goes on, the least burden first.
     fn bearable(&mut self, as_it_is: &Candidate, field: Vec<Candidate>) -> Result<Vec<Candidate>, Halt> {
         let all: Vec<&Candidate> = std::iter::once(as_it_is).chain(&field).collect();

@@ -8,7 +8,7 @@ use std::ops::Range;
 
 /// A slip: where it is, what was expected and found, and what to write instead.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Slip {
+pub struct SyntaxHint {
     /// Bytes of the text.
     pub span: Range<usize>,
     /// Lower case, no full stop.
@@ -24,16 +24,17 @@ const BEHIND_BACKSLASH: &str = "expected an escape code such as `\\n` after `\\`
 const PATH: &str = "write a path with `/`, or between single quotes: `'C:\\folder\\members.csv'`";
 
 /// What was meant where the parser stumbled, with its own words where they are the best there are.
-pub fn slip(text: &str, at: &Range<usize>, theirs: &str) -> Slip {
+pub fn syntax_hint(text: &str, at: &Range<usize>, theirs: &str) -> SyntaxHint {
     let letter = |at: usize| (0..=at.min(text.len())).rev().find(|at| text.is_char_boundary(*at)).unwrap_or(0);
     let at = letter(at.start)..letter(at.end);
-    let slip = |span: Range<usize>, message: &str, hint: &str| Slip { span, message: message.into(), hint: hint.into() };
+    let syntax_hint =
+        |span: Range<usize>, message: &str, hint: &str| SyntaxHint { span, message: message.into(), hint: hint.into() };
     if text.trim_start_matches('\u{feff}').trim_start().starts_with('{') {
-        return slip(0..0, "expected TOML, found what looks like JSON", EXAMPLE);
+        return syntax_hint(0..0, "expected TOML, found what looks like JSON", EXAMPLE);
     }
     if let Some((at, _)) = text.match_indices('\r').find(|(at, _)| !text[at + 1..].starts_with('\n')) {
         let hint = "save the file with Unix (LF) or Windows (CRLF) line endings";
-        return slip(
+        return syntax_hint(
             at..at + 1,
             "expected a line feed at the end of a line, found only a carriage return (classic Mac line ending)",
             hint,
@@ -43,21 +44,21 @@ pub fn slip(text: &str, at: &Range<usize>, theirs: &str) -> Slip {
         let code = u32::from(control);
         let message = format!("expected a printable character, found the control character {code:#04x}");
         let hint = format!("remove it, or write it as `\\u{code:04x}`");
-        return Slip { span: at.start..at.start + control.len_utf8(), message, hint };
+        return SyntaxHint { span: at.start..at.start + control.len_utf8(), message, hint };
     }
     if let Some((place, open)) = open_bracket(text, at.start) {
         let close = if open == '[' { ']' } else { '}' };
         let message = format!("expected `{close}` for this `{open}`, found none");
-        return slip(place..place + 1, &message, &format!("write `{close}` where it ends"));
+        return syntax_hint(place..place + 1, &message, &format!("write `{close}` where it ends"));
     }
     let first = text[..at.start].rfind('\n').map_or(0, |newline| newline + 1);
     let line = Line::of(text[first..].lines().next().unwrap_or_default());
     if theirs.starts_with("duplicate key") {
         let found = format!("`{}` appears twice", text[at.clone()].trim_matches('"'));
-        return slip(at, &found, "remove or rename one of the two");
+        return syntax_hint(at, &found, "remove or rename one of the two");
     }
-    if let Some((span, message, hint)) = line.slip(at.start - first) {
-        return Slip { span: first + span.start..first + span.end, message, hint };
+    if let Some((span, message, hint)) = line.syntax_hint(at.start - first) {
+        return SyntaxHint { span: first + span.start..first + span.end, message, hint };
     }
     let known = [
         ("missing comma", "expected `,` between two values, found none", "write `a, b`"),
@@ -67,8 +68,8 @@ pub fn slip(text: &str, at: &Range<usize>, theirs: &str) -> Slip {
         ("cannot extend", "expected a table, found a value of this name", "a key has a value or keys of its own, not both"),
     ];
     match known.iter().find(|(start, ..)| theirs.starts_with(start)) {
-        Some((_, message, hint)) => slip(at, message, hint),
-        None => slip(at, theirs, "write `key = value`, one on each line; put text in quotes"),
+        Some((_, message, hint)) => syntax_hint(at, message, hint),
+        None => syntax_hint(at, theirs, "write `key = value`, one on each line; put text in quotes"),
     }
 }
 
@@ -139,7 +140,7 @@ impl<'t> Line<'t> {
         Line { line, code }
     }
 
-    fn slip(&self, at: usize) -> Found {
+    fn syntax_hint(&self, at: usize) -> Found {
         self.mark().or_else(|| self.header()).or_else(|| self.assignment(at))
     }
 
@@ -353,8 +354,12 @@ mod tests {
             ("a = True", 4, "True", "expected `true` or `false`, found `True`", "write `true`"),
             ("a = 3;", 5, ";", "expected the end of the line, found `;`", "remove it: TOML lines need no terminator"),
         ] {
-            let slip = slip(line, &(at..at), "unknown");
-            assert_eq!((&line[slip.span], slip.message.as_str(), slip.hint.as_str()), (marked, message, hint), "{line}");
+            let syntax_hint = syntax_hint(line, &(at..at), "unknown");
+            assert_eq!(
+                (&line[syntax_hint.span], syntax_hint.message.as_str(), syntax_hint.hint.as_str()),
+                (marked, message, hint),
+                "{line}"
+            );
         }
     }
 
@@ -369,7 +374,7 @@ mod tests {
             ("\u{200B}count = 7", "an invisible character"),
             ("a = 1\rb = 2\r", "a carriage return"),
         ] {
-            let message = slip(text, &(8..8), "unknown").message;
+            let message = syntax_hint(text, &(8..8), "unknown").message;
             assert!(message.contains(name), "{text:?}: {message}");
         }
     }
@@ -381,8 +386,8 @@ mod tests {
             let line: String = (0..3).map(|place| pieces[n / pieces.len().pow(place) % pieces.len()]).collect();
             let line = format!("a = {line}{line}");
             for at in (0..=line.len()).filter(|at| line.is_char_boundary(*at)) {
-                let slip = slip(&line, &(at..at), "unknown");
-                assert!(line.get(slip.span).is_some(), "{line} at {at}");
+                let syntax_hint = syntax_hint(&line, &(at..at), "unknown");
+                assert!(line.get(syntax_hint.span).is_some(), "{line} at {at}");
             }
         }
     }

@@ -11,7 +11,7 @@ use crate::scenario::error_messages;
 use crate::scenario::file::MECHANISMS;
 use crate::scenario::key_examples::{example, way_out, whole_words};
 use crate::scenario::problem::{Problem, Problems};
-use crate::scenario::syntax_hints::{Slip, slip};
+use crate::scenario::syntax_hints::{SyntaxHint, syntax_hint};
 use folkmoot_base::rules::Defect;
 use std::borrow::Cow;
 use std::ops::Range;
@@ -41,7 +41,7 @@ impl<'t> Document<'t> {
         let mut document = Document { file, text, sets: Vec::new(), root: root.into_inner() };
         // Behind the first slip the parser only guesses.
         if let Some(error) = errors.iter().min_by_key(|error| error.span().map_or(0, |span| span.start)) {
-            let Slip { span, message, hint } = slip(text, &error.span().unwrap_or_default(), error.message());
+            let SyntaxHint { span, message, hint } = syntax_hint(text, &error.span().unwrap_or_default(), error.message());
             return Err(document.problem(Some(span), message).hint(hint).into());
         }
         if document.root.is_empty() {

@@ -1,7 +1,7 @@
 //! From one rule set to another: the sentences that go and come, and what that does to time and to power.
 
 use super::prospects::LeadTime;
-use super::{Chapter, Clause, Clerk, chapters};
+use super::{Chapter, Clause, TextRenderer, chapters};
 use crate::control::{CostBand, Procedure, bands, procedures};
 use crate::scenario::Scenario;
 use crate::story::control::sentences;
@@ -143,7 +143,7 @@ fn counterparts([before, after]: [&Scenario; 2]) -> Vec<[KindId; 2]> {
 }
 
 fn shift(scenarios: [&Scenario; 2], kinds: [KindId; 2], band: CostBand, ways: [Option<&Procedure>; 2]) -> Shift {
-    let clerks = scenarios.map(|scenario| Clerk { scenario });
+    let clerks = scenarios.map(|scenario| TextRenderer { scenario });
     let team = (0..2).find_map(|side| Some(format!(", for a request from {}", clerks[side].the(ways[side]?.own?))));
     let indices = |side: usize| {
         let (scenario, shares) = (scenarios[side], ways[side]?.by_group(scenarios[side])?);

@@ -1,7 +1,7 @@
 //! The routes as a graph, for whatever draws it. Arrows are found by walking each route as the engine does, with a cost from every
 //! range that its limits tell apart; an ending that a rule never has gets none.
 
-use super::Clerk;
+use super::TextRenderer;
 use crate::scenario::Scenario;
 use crate::story::rules::{article, heavier, members};
 use crate::story::words::times;
@@ -56,7 +56,7 @@ type Outlets = BTreeMap<(usize, Destination), Vec<usize>>;
 
 /// One for each kind of decision.
 pub fn flowcharts(scenario: &Scenario) -> Vec<Flowchart> {
-    scenario.kinds.iter().map(|kind| Clerk { scenario }.flowchart(&kind.name, &kind.route)).collect()
+    scenario.kinds.iter().map(|kind| TextRenderer { scenario }.flowchart(&kind.name, &kind.route)).collect()
 }
 
 /// All of them as one diagram in the language of Mermaid.
@@ -84,7 +84,7 @@ pub fn mermaid(charts: &[Flowchart]) -> String {
     text
 }
 
-impl Clerk<'_> {
+impl TextRenderer<'_> {
     fn flowchart(&self, name: &str, route: &Route) -> Flowchart {
         let limits = route.iter().flat_map(|stage| [stage.guard.cost_above, stage.guard.cost_at_most]).flatten();
         let mut tops: Vec<Money> = limits.chain([Money(u64::MAX)]).collect();

@@ -43,15 +43,15 @@ pub struct Clause {
 
 /// The text, in order.
 pub fn chapters(scenario: &Scenario) -> Vec<Chapter> {
-    let clerk = Clerk { scenario };
+    let renderer = TextRenderer { scenario };
     let exit = &scenario.organisation.exit;
-    let time = |length| clerk.time(length);
-    let reference = clerk.major(scenario.value.size_one());
+    let time = |length| renderer.time(length);
+    let reference = renderer.major(scenario.value.size_one());
     let reputation = scenario.organisation.reputation.map(|rule| ("points", rule.provisions(&reference, &time)));
-    let mut chapters = vec![clerk.members(), clerk.bodies(), clerk.procedure()];
-    chapters.extend((0..scenario.kinds.len()).map(|kind| clerk.decisions(KindId::at(kind))));
+    let mut chapters = vec![renderer.members(), renderer.bodies(), renderer.procedure()];
+    chapters.extend((0..scenario.kinds.len()).map(|kind| renderer.decisions(KindId::at(kind))));
     chapters.push(Chapter::of("Reputation", reputation));
-    chapters.push(Chapter::of("Protest", clerk.protest().map(|protest| ("protest", protest))));
+    chapters.push(Chapter::of("Protest", renderer.protest().map(|protest| ("protest", protest))));
     chapters.push(Chapter::of("Leaving", [("notice", exit.notice_provisions(&time)), ("payment", exit.payment_provisions())]));
     chapters.retain(|chapter| chapter.kind.is_some() || !chapter.clauses.is_empty());
     chapters
@@ -66,11 +66,11 @@ impl Chapter {
 }
 
 /// The names and units of one organisation. Nothing is rounded: the text binds.
-struct Clerk<'s> {
+struct TextRenderer<'s> {
     scenario: &'s Scenario,
 }
 
-impl Clerk<'_> {
+impl TextRenderer<'_> {
     fn protest(&self) -> Option<Prose> {
         let protest = self.scenario.organisation.protest?;
         let time = |length: u64| self.time(Ticks(u32::try_from(length).unwrap_or(u32::MAX)));

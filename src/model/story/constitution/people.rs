@@ -1,6 +1,6 @@
 //! Who there is, what they bring, and the bodies in which they sit.
 
-use super::{Chapter, Clerk, units};
+use super::{Chapter, TextRenderer, units};
 use crate::scenario::{Distribution, Group, Meetings, Member};
 use crate::story::rules::{heads, so_many};
 use crate::story::words::list;
@@ -10,7 +10,7 @@ use folkmoot_base::units::BodyId;
 /// Members of a group that the text names one by one; more are left to the register.
 const NAMED: usize = 20;
 
-impl Clerk<'_> {
+impl TextRenderer<'_> {
     pub(super) fn members(&self) -> Chapter {
         let groups = &self.scenario.groups;
         let all: Vec<String> = (0..groups.len()).map(|group| self.group(group)).collect();

@@ -1,6 +1,6 @@
 //! What follows from the text for a request of one size: how long it takes, who can carry it and who can stop it.
 
-use super::Clerk;
+use super::TextRenderer;
 use crate::control::{CostBand, Procedure, bands, procedures};
 use crate::scenario::{Scenario, Timing};
 use crate::story::control::sentences;
@@ -40,20 +40,20 @@ pub struct LeadTime {
 
 /// One for each kind of decision and each range of costs that takes the same steps, the cheapest first.
 pub fn prospects(scenario: &Scenario) -> Vec<Prospect> {
-    let (clerk, procedures) = (Clerk { scenario }, procedures(scenario));
+    let (renderer, procedures) = (TextRenderer { scenario }, procedures(scenario));
     let mut prospects = Vec::new();
     for (id, kind) in scenario.kinds.iter().enumerate().map(|(at, kind)| (KindId::at(at), kind)) {
         for band in bands(&kind.route) {
             let mut ways = procedures.iter().filter(|way| way.kind == id && way.band.contains(band.cost()));
-            let control = ways.next().map(|way| clerk.control(way, ways.next().is_some())).unwrap_or_default();
-            let time = clerk.lead_time(id, band.cost());
-            prospects.push(Prospect { kind: kind.name.clone(), band, costs: clerk.band(id, band), time, control });
+            let control = ways.next().map(|way| renderer.control(way, ways.next().is_some())).unwrap_or_default();
+            let time = renderer.lead_time(id, band.cost());
+            prospects.push(Prospect { kind: kind.name.clone(), band, costs: renderer.band(id, band), time, control });
         }
     }
     prospects
 }
 
-impl Clerk<'_> {
+impl TextRenderer<'_> {
     pub(super) fn band(&self, kind: KindId, band: CostBand) -> String {
         let any = if self.scenario.kinds[kind.idx()].moves_money { "for any amount" } else { "for any request" };
         self.costs(band.above, band.at_most).unwrap_or_else(|| any.to_owned())

@@ -1,6 +1,6 @@
 //! How a kind of decision is taken: who may ask, and one paragraph for each stage, which people call a step.
 
-use super::{Chapter, Clerk, units};
+use super::{Chapter, TextRenderer, units};
 use crate::scenario::Pays;
 use crate::story::rules::{heads, so_many};
 use crate::story::words::{decisions, ground, joined, list, times};
@@ -9,7 +9,7 @@ use folkmoot_base::rules::{Article, Asks};
 use folkmoot_base::text::{Prose, counted, is_plural};
 use folkmoot_base::units::{BodyId, KindId, Money, Weight};
 
-impl Clerk<'_> {
+impl TextRenderer<'_> {
     /// What holds for every kind of decision.
     pub(super) fn procedure(&self) -> Chapter {
         let stages = || self.scenario.kinds.iter().flat_map(|kind| &kind.route);

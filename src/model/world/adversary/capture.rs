@@ -7,12 +7,12 @@ use folkmoot_base::units::Tick;
 
 /// Decisions lately, and those in which the adversary was decisive.
 #[derive(Clone, Debug, Default)]
-pub(in crate::world) struct Watch {
+pub(in crate::world) struct CaptureMonitor {
     decisions: std::collections::VecDeque<(Tick, bool)>,
     captured: [bool; 3],
 }
 
-reusable!(Watch: decisions);
+reusable!(CaptureMonitor: decisions);
 
 impl World<'_> {
     /// Looks at what happened today. The first day on which a condition is true is an event.

@@ -3,10 +3,10 @@
 #![doc = include_str!("../../odd/adversary.md")]
 
 pub(super) mod capture;
+mod collusion;
 mod ledger;
 mod market;
 mod outlook;
-mod ring;
 
 pub use ledger::Ledger;
 
@@ -22,10 +22,10 @@ use folkmoot_base::units::{BodyId, Money, PartyId, Point, ProposalId, SourceId, 
 
 /// All that the adversary has, knows and hides.
 #[derive(Default)]
-pub(in crate::world) struct Plot {
+pub(in crate::world) struct AdversaryState {
     ledger: Ledger,
     position: market::Position,
-    ring: ring::Ring,
+    collusion: collusion::Ring,
     experience: Experience,
     secrets: Vec<Secret>,
     /// Those of whom a theft has come out.
@@ -38,9 +38,9 @@ pub(in crate::world) struct Plot {
     musters: Option<BodyId>,
 }
 
-reusable!(Plot: ring, secrets, thieves);
+reusable!(AdversaryState: collusion, secrets, thieves);
 
-impl Plot {
+impl AdversaryState {
     /// Whether a theft of this party's has come out.
     pub fn is_exposed(&self, party: PartyId) -> bool {
         self.thieves.contains(&party)

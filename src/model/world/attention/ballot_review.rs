@@ -4,8 +4,8 @@
 use crate::reuse::Reuse;
 use crate::world::World;
 use crate::world::attention::readers::{Act, Marks, Readers};
-use crate::world::decisions::proposal_state::{Slot, Standing};
-use crate::world::decisions::stage_state::Sitting;
+use crate::world::decisions::proposal_state::{ProposalState, Slot};
+use crate::world::decisions::stage_state::StageState;
 use folkmoot_base::rules::Asks;
 use folkmoot_base::units::{BodyId, PartyId, Ticks};
 
@@ -25,14 +25,14 @@ impl World<'_> {
     pub(crate) fn ask_again(&mut self) {
         let mut slate = self.shortlist.0.emptied();
         let tomorrow = self.now + Ticks(1);
-        for at in 0..self.docket.open().len() {
-            let slot = self.docket.open()[at];
-            let standing = &mut self.standings[slot.idx()];
-            let is_doubted = std::mem::take(&mut standing.doubted);
-            if !standing.sitting.live {
+        for at in 0..self.open_proposals.open().len() {
+            let slot = self.open_proposals.open()[at];
+            let state = &mut self.states[slot.idx()];
+            let is_doubted = std::mem::take(&mut state.doubted);
+            if !state.stage_state.live {
                 continue;
             }
-            let Standing { audience, sitting: Sitting { opened, closes, row, .. }, .. } = *standing;
+            let ProposalState { audience, stage_state: StageState { opened, closes, row, .. }, .. } = *state;
             let mechanism = &self.stage(slot).mechanism;
             if is_doubted && matches!(mechanism.asks(), Asks::Objection | Asks::Nothing) {
                 // Whoever let a proposal pass in silence may still object, and fears what is pending the more.
@@ -56,8 +56,8 @@ impl World<'_> {
 
     /// Members of a body may act again if this is so of them.
     fn ask_those(&mut self, slot: Slot, body: Option<BodyId>, is_so: impl Fn(Marks, Act) -> bool) {
-        let World { standings, seats, parties, fresh, .. } = self;
-        let Readers { marks, act, .. } = &mut standings[slot.idx()].readers;
+        let World { states, seats, parties, fresh, .. } = self;
+        let Readers { marks, act, .. } = &mut states[slot.idx()].readers;
         for run in body.into_iter().flat_map(|body| seats.runs(body)) {
             for p in run.parties().filter(|p| parties.active[*p]) {
                 if is_so(marks[p], act[p]) {

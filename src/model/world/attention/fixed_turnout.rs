@@ -8,7 +8,7 @@
 
 use crate::event::Event;
 use crate::world::attention::readers::Marks;
-use crate::world::attention::reading::Minds;
+use crate::world::attention::reading::JudgementContext;
 use crate::world::decisions::proposal_state::Slot;
 use crate::world::{View, World};
 use folkmoot_base::dice::{Key, Purpose};
@@ -20,39 +20,39 @@ use std::ops::Range;
 impl World<'_> {
     /// Notes who of a group will take part in the stage that opens, and when. Whoever has read the proposal does not wait.
     pub(in crate::world) fn expect_turnout(&mut self, slot: Slot, group: usize, range: Range<usize>, turnout: Ratio) {
-        let (rule, standing) = (&self.stage(slot).mechanism, &self.standings[slot.idx()]);
+        let (rule, state) = (&self.stage(slot).mechanism, &self.states[slot.idx()]);
         let subject = match rule.is_joint() {
             true => Key::NONE.nth(rule.ends(self.now).0.into()),
-            false => self.proposals.lineage[standing.proposal.idx()].0,
+            false => self.proposals.lineage[state.proposal.idx()].0,
         };
-        let window = f64::from(standing.sitting.closes.since(self.now).0);
+        let window = f64::from(state.stage_state.closes.since(self.now).0);
         let mut stream = self.dice.stream(Purpose::Turnout, subject, self.scenario.groups[group].key, 0);
-        self.standings[slot.idx()].sitting.expected.reserve(range.len());
+        self.states[slot.idx()].stage_state.expected.reserve(range.len());
         for party in range.map(PartyId::at) {
-            let (luck, marks) = (stream.uniform(), self.standings[slot.idx()].readers.marks[party.idx()]);
+            let (luck, marks) = (stream.uniform(), self.states[slot.idx()].readers.marks[party.idx()]);
             let comes = luck < turnout.value();
             if marks.only(Marks::MAY_ACT | Marks::READ, Marks::NONE) && (comes || self.needs_no_call(party, slot)) {
                 self.fresh.push((party, slot));
             } else if comes && marks.any(Marks::MAY_ACT) {
                 let day = self.now + Ticks((luck / turnout.value() * window) as u32);
-                self.standings[slot.idx()].sitting.expected.push(Reverse((day, party)));
+                self.states[slot.idx()].stage_state.expected.push(Reverse((day, party)));
             }
         }
-        self.standings[slot.idx()].sitting.expected.sort_unstable();
+        self.states[slot.idx()].stage_state.expected.sort_unstable();
     }
 
     /// Those whose day it is read the proposal, and may act.
     pub(in crate::world) fn turn_out(&mut self) {
-        let World { scenario, docket, standings, fresh, events, dice, parties, proposals, now, .. } = self;
+        let World { scenario, open_proposals, states, fresh, events, dice, parties, proposals, now, .. } = self;
         if scenario.groups.iter().all(|group| group.turnout.is_none()) {
             return;
         }
-        let minds = Minds { scenario, dice, parties, proposals };
-        for slot in docket.open() {
-            let standing = &mut standings[slot.idx()];
-            while let Some(Reverse((_, party))) = standing.sitting.expected.pop_if(|Reverse((day, _))| day <= now) {
-                if standing.readers.has(party, Marks::MAY_ACT) && parties.active[party.idx()] {
-                    events.extend(minds.read(standing, party).then_some(Event::Read(party, standing.proposal)));
+        let minds = JudgementContext { scenario, dice, parties, proposals };
+        for slot in open_proposals.open() {
+            let state = &mut states[slot.idx()];
+            while let Some(Reverse((_, party))) = state.stage_state.expected.pop_if(|Reverse((day, _))| day <= now) {
+                if state.readers.has(party, Marks::MAY_ACT) && parties.active[party.idx()] {
+                    events.extend(minds.read(state, party).then_some(Event::Read(party, state.proposal)));
                     fresh.push((party, *slot));
                 }
             }

@@ -5,7 +5,7 @@
 
 use crate::event::Event;
 use crate::world::World;
-use crate::world::attention::read_schedule::{Calendar, TOGETHER, some_at_a_time};
+use crate::world::attention::read_schedule::{ReadSchedule, TOGETHER, some_at_a_time};
 use crate::world::attention::readers::{Marks, Readers};
 use crate::world::decisions::proposal_state::Slot;
 use folkmoot_base::dice::Purpose;
@@ -16,20 +16,20 @@ use std::ops::Range;
 impl World<'_> {
     /// Before another stage asks: what those who read alone still need of the proposal.
     pub(in crate::world) fn settle_loners(&mut self, slot: Slot) {
-        let World { seats, standings, desk, proposals, .. } = self;
-        let standing = &mut standings[slot.idx()];
-        let Some(body) = standing.audience else { return };
-        let had = f64::from(standing.sitting.had(Tick::NEVER).0);
-        let stretch = proposals.need[standing.proposal.idx()] / standing.salience;
+        let World { seats, states, reading_queue, proposals, .. } = self;
+        let state = &mut states[slot.idx()];
+        let Some(body) = state.audience else { return };
+        let had = f64::from(state.stage_state.had(Tick::NEVER).0);
+        let stretch = proposals.need[state.proposal.idx()] / state.salience;
         for run in seats.runs(body).iter().filter(|run| self.scenario.groups[run.group].alone) {
-            let Calendar { rates, bench, .. } = &mut desk.calendar;
+            let ReadSchedule { rates, bench, .. } = &mut reading_queue.schedule;
             for some in some_at_a_time(run.parties()) {
-                standing.readers.work_out_all(some.clone(), stretch, &mut bench.numbers);
-                let Readers { marks, number, .. } = &mut standing.readers;
+                state.readers.work_out_all(some.clone(), stretch, &mut bench.numbers);
+                let Readers { marks, number, .. } = &mut state.readers;
                 let readers = marks[some.clone()].iter_mut().zip(&mut number[some.clone()]).zip(&rates[some]);
                 for ((marks, need), rate) in readers {
                     if marks.take(Marks::QUEUED) {
-                        *need = (*need - rate * had) * standing.salience;
+                        *need = (*need - rate * had) * state.salience;
                     }
                 }
             }
@@ -38,13 +38,13 @@ impl World<'_> {
 
     /// Attention that is owed is missing on everything that lies on the desk of a reader who reads each item alone.
     pub(in crate::world) fn pay_debts_of_loners(&mut self) {
-        let World { desk, standings, proposals, docket, now, .. } = self;
-        desk.calendar.pay_debts(|party, lost| {
-            for slot in docket.open() {
-                let standing = &mut standings[slot.idx()];
-                if standing.sitting.stopped > *now && standing.readers.has(party, Marks::QUEUED) {
-                    standing.readers.work_out(party.idx(), proposals.need[standing.proposal.idx()] / standing.salience);
-                    standing.readers.number[party.idx()] += lost;
+        let World { reading_queue, states, proposals, open_proposals, now, .. } = self;
+        reading_queue.schedule.pay_debts(|party, lost| {
+            for slot in open_proposals.open() {
+                let state = &mut states[slot.idx()];
+                if state.stage_state.stopped > *now && state.readers.has(party, Marks::QUEUED) {
+                    state.readers.work_out(party.idx(), proposals.need[state.proposal.idx()] / state.salience);
+                    state.readers.number[party.idx()] += lost;
                 }
             }
         });
@@ -52,29 +52,29 @@ impl World<'_> {
 
     /// Reading of the day by those who read each item alone.
     pub(in crate::world) fn read_alone(&mut self) {
-        let World { desk, standings, fresh, events, now, .. } = self;
-        let calendar = &mut desk.calendar;
-        let (entries, mut bench) = (calendar.open(*now), std::mem::take(&mut calendar.bench));
+        let World { reading_queue, states, fresh, events, now, .. } = self;
+        let schedule = &mut reading_queue.schedule;
+        let (entries, mut bench) = (schedule.open(*now), std::mem::take(&mut schedule.bench));
         let tomorrow = Tick(now.0 + 1);
         for (subject, readers) in entries.by_subject() {
             let (slot, proposal) = subject;
-            let standing = &mut standings[slot.idx()];
-            if standing.sitting.stopped < tomorrow || standing.proposal != proposal {
+            let state = &mut states[slot.idx()];
+            if state.stage_state.stopped < tomorrow || state.proposal != proposal {
                 continue;
             }
-            let had = f64::from(standing.sitting.had(tomorrow).0);
-            let mut notes = calendar.notes(subject);
+            let had = f64::from(state.stage_state.had(tomorrow).0);
+            let mut notes = schedule.notes(subject);
             for some in readers.chunks(TOGETHER) {
                 let mut n_done = 0;
                 for (party, luck) in some {
                     let p = party.idx();
-                    if !standing.readers.marks[p].only(Marks::QUEUED, Marks::LATENT) {
+                    if !state.readers.marks[p].only(Marks::QUEUED, Marks::LATENT) {
                         continue;
                     }
-                    let left = standing.readers.number[p] - notes.rate(*party) * had;
+                    let left = state.readers.number[p] - notes.rate(*party) * had;
                     if left <= 0.0 {
                         // At once: a reader may have been noted twice for a day.
-                        standing.readers.marks[p].clear(Marks::QUEUED);
+                        state.readers.marks[p].clear(Marks::QUEUED);
                         (bench.parties[n_done], bench.numbers[n_done]) = (*party, *luck);
                         n_done += 1;
                     } else {
@@ -84,35 +84,35 @@ impl World<'_> {
                 let errors = &mut bench.numbers[..n_done];
                 math::wide::normal_quantile(errors);
                 for (party, error) in bench.parties.iter().zip(errors) {
-                    standing.readers.note_read(*party, *error);
+                    state.readers.note_read(*party, *error);
                     events.push(Event::Read(*party, proposal));
-                    if standing.readers.has(*party, Marks::MAY_ACT) {
+                    if state.readers.has(*party, Marks::MAY_ACT) {
                         fresh.push((*party, slot));
                     }
                 }
             }
         }
-        calendar.bench = bench;
-        calendar.close(entries);
+        schedule.bench = bench;
+        schedule.close(entries);
     }
 
     /// Lays a proposal before members who read each item alone: notes who will have read it before the stage closes. The others are found
     /// unread then, at no cost until then.
     pub(in crate::world) fn lay_before_loners(&mut self, slot: Slot, group: usize, range: Range<usize>) {
-        let World { standings, desk, proposals, dice, now, .. } = self;
-        let (standing, calendar) = (&mut standings[slot.idx()], &mut desk.calendar);
-        let at = standing.proposal.idx();
+        let World { states, reading_queue, proposals, dice, now, .. } = self;
+        let (state, schedule) = (&mut states[slot.idx()], &mut reading_queue.schedule);
+        let at = state.proposal.idx();
         let mut luck = dice.stream(Purpose::Judgement, proposals.lineage[at].0, self.scenario.groups[group].key, 0);
         // A day more than there is, for rounding.
-        let days = f64::from(standing.sitting.latest.since(*now).0) + 1.0;
-        let (stretch, salience) = (proposals.need[at] / standing.salience, standing.salience);
-        let subject = (slot, standing.proposal);
-        let Readers { marks, number, .. } = &mut standing.readers;
-        let mut bench = std::mem::take(&mut calendar.bench);
+        let days = f64::from(state.stage_state.latest.since(*now).0) + 1.0;
+        let (stretch, salience) = (proposals.need[at] / state.salience, state.salience);
+        let subject = (slot, state.proposal);
+        let Readers { marks, number, .. } = &mut state.readers;
+        let mut bench = std::mem::take(&mut schedule.bench);
         for some in some_at_a_time(range) {
             let first = some.start;
             let mut n_likely = 0;
-            let rates = calendar.rates[some.clone()].iter();
+            let rates = schedule.rates[some.clone()].iter();
             for ((p, (marks, need)), rate) in
                 some.clone().zip(marks[some.clone()].iter_mut().zip(&mut number[some.clone()])).zip(rates)
             {
@@ -131,7 +131,7 @@ impl World<'_> {
             luck.fill(&mut bench.luck[..some.len()]);
             let logarithms = &mut bench.numbers[..n_likely];
             math::wide::ln(logarithms);
-            let mut notes = calendar.notes(subject);
+            let mut notes = schedule.notes(subject);
             for (party, logarithm) in bench.parties.iter().zip(logarithms) {
                 let p = party.idx();
                 if marks[p].take(Marks::LATENT) {
@@ -142,35 +142,35 @@ impl World<'_> {
                 }
             }
         }
-        calendar.bench = bench;
+        schedule.bench = bench;
     }
 
     /// A proposal becomes conspicuous to readers who read each item alone: what they still need of it takes them less time from tomorrow on.
     pub(in crate::world) fn rouse_loners(&mut self, slot: Slot, group: usize, range: Range<usize>) {
-        let World { standings, desk, proposals, dice, now, .. } = self;
-        let (standing, calendar) = (&mut standings[slot.idx()], &mut desk.calendar);
-        let at = standing.proposal.idx();
+        let World { states, reading_queue, proposals, dice, now, .. } = self;
+        let (state, schedule) = (&mut states[slot.idx()], &mut reading_queue.schedule);
+        let at = state.proposal.idx();
         let mut luck = dice.stream(Purpose::Judgement, proposals.lineage[at].0, self.scenario.groups[group].key, 0);
-        let stretch = proposals.need[at] / standing.salience;
+        let stretch = proposals.need[at] / state.salience;
         // Objections are made in the evening, after the day's reading.
         let tomorrow = Tick(now.0 + 1);
-        let had = f64::from(standing.sitting.had(tomorrow).0);
-        let mut bench = std::mem::take(&mut calendar.bench);
-        let mut notes = calendar.notes((slot, standing.proposal));
+        let had = f64::from(state.stage_state.had(tomorrow).0);
+        let mut bench = std::mem::take(&mut schedule.bench);
+        let mut notes = schedule.notes((slot, state.proposal));
         for some in some_at_a_time(range) {
             luck.fill(&mut bench.luck[..some.len()]);
-            standing.readers.work_out_all(some.clone(), stretch, &mut bench.numbers);
-            let Readers { marks, number, .. } = &mut standing.readers;
+            state.readers.work_out_all(some.clone(), stretch, &mut bench.numbers);
+            let Readers { marks, number, .. } = &mut state.readers;
             for (p, luck) in some.zip(&bench.luck) {
                 if marks[p].any(Marks::QUEUED) {
                     let so_far = notes.rate(PartyId::at(p)) * had;
-                    let left = (number[p] - so_far) * standing.salience / self.scenario.value.alarm.0;
+                    let left = (number[p] - so_far) * state.salience / self.scenario.value.alarm.0;
                     number[p] = so_far + left;
                     notes.add((PartyId::at(p), *luck), left, tomorrow);
                 }
             }
         }
-        calendar.bench = bench;
+        schedule.bench = bench;
     }
 }
 

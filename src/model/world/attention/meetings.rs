@@ -7,22 +7,22 @@ use crate::reuse::{Reuse, emptied_each};
 use crate::scenario::Meetings;
 use crate::world::World;
 use crate::world::attention::readers::Marks;
-use crate::world::attention::reading::Minds;
+use crate::world::attention::reading::JudgementContext;
 use crate::world::decisions::proposal_state::Slot;
 use folkmoot_base::dice::{Key, Purpose};
 use folkmoot_base::units::{BodyId, PartyId};
 
 /// The agenda of every body, oldest item first, and who is present at the meeting under way.
 #[derive(Clone, Debug, Default)]
-pub(in crate::world) struct Hall {
+pub(in crate::world) struct Agendas {
     agenda: Vec<Vec<Slot>>,
     present: Vec<PartyId>,
 }
 
-impl Hall {
+impl Agendas {
     /// Empty agendas for this many bodies.
     pub fn restart(&mut self, n_bodies: usize) {
-        *self = Hall { agenda: emptied_each(&mut self.agenda, n_bodies), present: self.present.emptied() };
+        *self = Agendas { agenda: emptied_each(&mut self.agenda, n_bodies), present: self.present.emptied() };
         self.agenda.iter_mut().for_each(|agenda| agenda.reserve(16));
     }
 
@@ -53,7 +53,7 @@ impl<'s> World<'s> {
         for id in (0..self.scenario.bodies.len()).map(BodyId::at) {
             let Some((meets, subject)) = self.meeting(id) else { continue };
             self.call_together(id, meets, subject);
-            let present = u32::try_from(self.hall.present.len()).expect("members are counted in u32");
+            let present = u32::try_from(self.agendas.present.len()).expect("members are counted in u32");
             let still_there = self.seats.members(id).filter(|party| self.parties.active[party.idx()]).count() as u64;
             let quorate = meets.quorum.is_none_or(|quorum| quorum.is_reached_by(u64::from(present), still_there));
             self.events.push(Event::Met(id, present, quorate));
@@ -86,8 +86,8 @@ impl<'s> World<'s> {
 
     fn call_together(&mut self, id: BodyId, meets: &Meetings, subject: Key) {
         let musters = self.plot.musters_at(id);
-        let World { hall, seats, dice, parties, .. } = self;
-        hall.present.clear();
+        let World { agendas, seats, dice, parties, .. } = self;
+        agendas.present.clear();
         for run in seats.runs(id) {
             let attendance = self.scenario.groups[run.group].attendance(&self.scenario.bodies[id.idx()], meets).value();
             let mut stream = dice.stream(Purpose::Attendance, subject, self.scenario.groups[run.group].key, 0);
@@ -95,7 +95,7 @@ impl<'s> World<'s> {
                 let party = PartyId(run.first.0 + k);
                 let comes = stream.uniform() < attendance || musters && parties.bought[party.idx()];
                 if comes && parties.active[party.idx()] && seats.is_held(id, run.seat + k) {
-                    hall.present.push(party);
+                    agendas.present.push(party);
                 }
             }
         }
@@ -103,14 +103,14 @@ impl<'s> World<'s> {
 
     /// Members who were not at the meeting that let a proposal pass read the minutes, at the expense of the days that follow.
     pub(in crate::world) fn read_minutes(&mut self, slot: Slot, body: BodyId) {
-        let World { seats, standings, proposals, desk, events, dice, parties, .. } = self;
-        let minds = Minds { scenario: self.scenario, dice, parties, proposals };
-        let standing = &mut standings[slot.idx()];
-        let proposal = standing.proposal;
+        let World { seats, states, proposals, reading_queue, events, dice, parties, .. } = self;
+        let minds = JudgementContext { scenario: self.scenario, dice, parties, proposals };
+        let state = &mut states[slot.idx()];
+        let proposal = state.proposal;
         for party in seats.members(body).filter(|party| parties.active[party.idx()]) {
-            if minds.read(standing, party) {
+            if minds.read(state, party) {
                 events.push(Event::Read(party, proposal));
-                desk.charge(party, proposals.need[proposal.idx()]);
+                reading_queue.charge(party, proposals.need[proposal.idx()]);
             }
         }
     }
@@ -118,28 +118,28 @@ impl<'s> World<'s> {
     /// Deals with the oldest items that somebody present may act on; the others wait and take no slot. Everybody present who may
     /// act on an item has read it then, and speaks.
     fn table(&mut self, body: BodyId, slots: u32) {
-        let World { hall, standings, proposals, desk, fresh, events, dice, parties, .. } = self;
-        let minds = Minds { scenario: self.scenario, dice, parties, proposals };
+        let World { agendas, states, proposals, reading_queue, fresh, events, dice, parties, .. } = self;
+        let minds = JudgementContext { scenario: self.scenario, dice, parties, proposals };
         let mut left = slots;
-        for slot in &hall.agenda[body.idx()] {
-            let standing = &mut standings[slot.idx()];
-            let proposal = standing.proposal;
+        for slot in &agendas.agenda[body.idx()] {
+            let state = &mut states[slot.idx()];
+            let proposal = state.proposal;
             let mut spoke = 0;
-            for party in &hall.present {
-                if left == 0 || !standing.readers.has(*party, Marks::MAY_ACT) {
+            for party in &agendas.present {
+                if left == 0 || !state.readers.has(*party, Marks::MAY_ACT) {
                     continue;
                 }
-                if minds.read(standing, *party) {
+                if minds.read(state, *party) {
                     events.push(Event::Read(*party, proposal));
-                    desk.charge(*party, proposals.need[proposal.idx()]);
+                    reading_queue.charge(*party, proposals.need[proposal.idx()]);
                 }
                 spoke += 1;
                 fresh.push((*party, *slot));
             }
             if spoke > 0 {
                 left -= 1;
-                standing.sitting.tabled = true;
-                standing.sitting.touched = true;
+                state.stage_state.tabled = true;
+                state.stage_state.touched = true;
                 events.push(Event::Tabled(body, proposal, spoke));
             }
         }

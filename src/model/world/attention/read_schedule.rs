@@ -61,7 +61,7 @@ impl Entries {
 
 /// What readers will have finished, by day.
 #[derive(Clone, Debug, Default)]
-pub(in crate::world) struct Calendar {
+pub(in crate::world) struct ReadSchedule {
     /// Items that each party reads a tick.
     pub rates: Vec<f64>,
     /// Empty until somebody owes attention.
@@ -85,7 +85,7 @@ pub(in crate::world) struct Bench {
     pub luck: Vec<f64>,
 }
 
-impl Calendar {
+impl ReadSchedule {
     /// Forgets all readers and entries and keeps the buffers.
     pub fn clear(&mut self) {
         self.days.resize_with(DAYS, Entries::default);
@@ -96,7 +96,7 @@ impl Calendar {
         self.bench.parties.resize(TOGETHER, PartyId(0));
         self.bench.numbers.resize(TOGETHER, 0.0);
         self.bench.luck.resize(TOGETHER, 0.0);
-        *self = Calendar {
+        *self = ReadSchedule {
             rates: self.rates.emptied(),
             debt: self.debt.emptied(),
             in_debt: self.in_debt.emptied(),
@@ -108,10 +108,10 @@ impl Calendar {
 
     /// To note readers of one item, one after the other.
     pub fn notes(&mut self, subject: Subject) -> Notes<'_> {
-        Notes { calendar: self, subject, begun: 0 }
+        Notes { schedule: self, subject, begun: 0 }
     }
 
-    /// The entries of a day, in the order in which they were noted. Give them back with [`Calendar::close`].
+    /// The entries of a day, in the order in which they were noted. Give them back with [`ReadSchedule::close`].
     pub fn open(&mut self, day: Tick) -> Entries {
         std::mem::take(&mut self.days[day.0 as usize % DAYS])
     }
@@ -135,7 +135,7 @@ impl Calendar {
 
     /// Pays what is owed out of one tick. Calls `lost` for everybody who pays, with what is missing on each item.
     pub fn pay_debts(&mut self, mut lost: impl FnMut(PartyId, f64)) {
-        let Calendar { rates, debt, in_debt, .. } = self;
+        let ReadSchedule { rates, debt, in_debt, .. } = self;
         in_debt.retain(|party| {
             let p = party.idx();
             let paid = debt[p].min(rates[p]);
@@ -148,7 +148,7 @@ impl Calendar {
 
 /// Readers of one item are noted.
 pub(in crate::world) struct Notes<'c> {
-    calendar: &'c mut Calendar,
+    schedule: &'c mut ReadSchedule,
     subject: Subject,
     /// Days on which somebody has been noted: a bit for each.
     begun: u64,
@@ -158,7 +158,7 @@ impl Notes<'_> {
     /// Items that a party reads a tick.
     #[inline(always)]
     pub fn rate(&self, party: PartyId) -> f64 {
-        self.calendar.rates[party.idx()]
+        self.schedule.rates[party.idx()]
     }
 
     /// Notes when a reader will have finished what still needs `left` items' worth of attention on the morning of `from`.
@@ -170,13 +170,13 @@ impl Notes<'_> {
         if self.begun & (1 << at) == 0 {
             self.begin(at);
         }
-        self.calendar.days[at].readers.push(reader);
+        self.schedule.days[at].readers.push(reader);
     }
 
     /// The first reader of a day.
     fn begin(&mut self, at: usize) {
         self.begun |= 1 << at;
-        let Calendar { days, spare, .. } = &mut *self.calendar;
+        let ReadSchedule { days, spare, .. } = &mut *self.schedule;
         let day = &mut days[at];
         if day.readers.capacity() == 0 {
             // Room for those of a small body.
@@ -194,27 +194,27 @@ mod tests {
 
     const ME: Entry = (PartyId(0), 0.5);
 
-    fn note(calendar: &mut Calendar, reader: Entry, left: f64) {
-        calendar.notes((Slot(0), ProposalId(reader.0.0))).add(reader, left, Tick(0));
+    fn note(schedule: &mut ReadSchedule, reader: Entry, left: f64) {
+        schedule.notes((Slot(0), ProposalId(reader.0.0))).add(reader, left, Tick(0));
     }
 
-    fn calendar(rate: f64) -> Calendar {
-        let mut calendar = Calendar::default();
-        calendar.clear();
-        calendar.rates.push(rate);
-        calendar
+    fn schedule(rate: f64) -> ReadSchedule {
+        let mut schedule = ReadSchedule::default();
+        schedule.clear();
+        schedule.rates.push(rate);
+        schedule
     }
 
-    fn days(calendar: &mut Calendar, n: u32) -> Vec<u32> {
-        (0..n).filter(|day| calendar.open(Tick(*day)).by_subject().next().is_some()).collect()
+    fn days(schedule: &mut ReadSchedule, n: u32) -> Vec<u32> {
+        (0..n).filter(|day| schedule.open(Tick(*day)).by_subject().next().is_some()).collect()
     }
 
     #[test]
     fn an_item_is_looked_at_on_the_day_it_is_finished() {
         for (left, day) in [(0.25, 0), (0.5, 0), (0.75, 1), (1.0, 1), (1.25, 2), (20.0, 39)] {
-            let mut calendar = calendar(0.5);
-            note(&mut calendar, ME, left);
-            assert_eq!(days(&mut calendar, 64), [day], "{left}");
+            let mut schedule = schedule(0.5);
+            note(&mut schedule, ME, left);
+            assert_eq!(days(&mut schedule, 64), [day], "{left}");
         }
     }
 
@@ -222,30 +222,30 @@ mod tests {
     fn rounding_never_makes_a_day_late() {
         for days_needed in 1..60 {
             let rate = 1.0 / 3.0 + 0.01 * f64::from(days_needed);
-            let mut calendar = calendar(rate);
-            note(&mut calendar, ME, rate * f64::from(days_needed));
-            assert_eq!(days(&mut calendar, 64), [days_needed - 1]);
+            let mut schedule = schedule(rate);
+            note(&mut schedule, ME, rate * f64::from(days_needed));
+            assert_eq!(days(&mut schedule, 64), [days_needed - 1]);
         }
     }
 
     #[test]
     fn what_is_farther_off_than_the_calendar_is_looked_at_in_its_turn() {
-        let mut calendar = calendar(0.01);
-        note(&mut calendar, ME, 2.0);
-        assert_eq!(days(&mut calendar, 64), [199 % 64]);
-        note(&mut calendar, ME, 2.0);
-        calendar.rates.push(0.0);
-        note(&mut calendar, (PartyId(1), 0.5), 1.0);
-        assert_eq!(days(&mut calendar, 64), [7, 63], "and whoever reads nothing is looked at once a turn");
+        let mut schedule = schedule(0.01);
+        note(&mut schedule, ME, 2.0);
+        assert_eq!(days(&mut schedule, 64), [199 % 64]);
+        note(&mut schedule, ME, 2.0);
+        schedule.rates.push(0.0);
+        note(&mut schedule, (PartyId(1), 0.5), 1.0);
+        assert_eq!(days(&mut schedule, 64), [7, 63], "and whoever reads nothing is looked at once a turn");
     }
 
     #[test]
     fn a_debt_is_paid_out_of_the_ticks_that_follow() {
-        let mut calendar = calendar(1.0);
-        calendar.charge(PartyId(0), 1.75);
+        let mut schedule = schedule(1.0);
+        schedule.charge(PartyId(0), 1.75);
         let mut paid = Vec::new();
         for _ in 0..3 {
-            calendar.pay_debts(|_, lost| paid.push(lost));
+            schedule.pay_debts(|_, lost| paid.push(lost));
         }
         assert_eq!(paid, [1.0, 0.75]);
     }

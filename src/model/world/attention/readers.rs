@@ -6,7 +6,7 @@
 use crate::reuse::refilled;
 use crate::scenario::Scenario;
 use crate::world::attention::reading::keeps_luck;
-use crate::world::attention::reading_queue::{Desk, Paper};
+use crate::world::attention::reading_queue::{Paper, ReadingQueue};
 use crate::world::decisions::proposal_state::Slot;
 use folkmoot_base::math;
 use folkmoot_base::units::PartyId;
@@ -201,23 +201,23 @@ impl Readers {
     }
 
     /// Puts the item on the desk of a reader who shares its attention.
-    pub fn put_on(&mut self, desk: &mut Desk, party: PartyId, paper: Paper) {
-        desk.put(party, self.number[party.idx()], paper);
+    pub fn put_on(&mut self, reading_queue: &mut ReadingQueue, party: PartyId, paper: Paper) {
+        reading_queue.put(party, self.number[party.idx()], paper);
         self.marks[party.idx()].set(Marks::QUEUED);
     }
 
     /// Takes the item off the desk of a reader who shares its attention, if it lies there, and remembers how much is unread.
-    pub fn take_off(&mut self, desk: &mut Desk, party: PartyId, slot: Slot) {
+    pub fn take_off(&mut self, reading_queue: &mut ReadingQueue, party: PartyId, slot: Slot) {
         let p = party.idx();
         if self.marks[p].take(Marks::QUEUED) {
-            self.number[p] = desk.take(party, slot).expect("what is queued lies on the desk");
+            self.number[p] = reading_queue.take(party, slot).expect("what is queued lies on the desk");
         }
     }
 
     /// Clears the item away for good: nobody will ask how much was unread.
-    pub fn clear_away(&mut self, desk: &mut Desk, party: PartyId, slot: Slot) {
-        if self.marks[party.idx()].take(Marks::QUEUED) && !desk.is_alone(party) {
-            desk.take(party, slot).expect("what is queued lies on the desk");
+    pub fn clear_away(&mut self, reading_queue: &mut ReadingQueue, party: PartyId, slot: Slot) {
+        if self.marks[party.idx()].take(Marks::QUEUED) && !reading_queue.is_alone(party) {
+            reading_queue.take(party, slot).expect("what is queued lies on the desk");
         }
     }
 }

@@ -2,7 +2,7 @@
 //!
 //! How much attention a reader needs for a proposal is drawn for a whole group at once, the first time that somebody of the group is to
 //! read it; how the reader misjudges it follows from a number of its own, whenever and wherever it is read. A stage lays what is unread
-//! on desks; those who share their attention have a [`crate::world::attention::reading_queue::Desk`], those who read each item alone a calendar: see
+//! on desks; those who share their attention have a [`crate::world::attention::reading_queue::ReadingQueue`], those who read each item alone a calendar: see
 //! [`crate::world::loners`].
 //!
 #![doc = include_str!("../../odd/attention.md")]
@@ -12,7 +12,7 @@ use crate::scenario::{Group, Scenario};
 use crate::world::attention::read_schedule::{Bench, some_at_a_time};
 use crate::world::attention::readers::Marks;
 use crate::world::attention::reading_queue::Paper;
-use crate::world::decisions::proposal_state::{Slot, Standing};
+use crate::world::decisions::proposal_state::{ProposalState, Slot};
 use crate::world::{Parties, Proposals, World};
 use folkmoot_base::dice::{Dice, Purpose};
 use folkmoot_base::math;
@@ -29,7 +29,7 @@ pub(in crate::world) fn keeps_luck(group: &Group) -> bool {
 }
 
 /// What follows from having read a proposal, and from nothing else.
-pub(in crate::world) struct Minds<'w> {
+pub(in crate::world) struct JudgementContext<'w> {
     /// The scenario.
     pub scenario: &'w Scenario,
     /// The run's dice.
@@ -40,11 +40,11 @@ pub(in crate::world) struct Minds<'w> {
     pub proposals: &'w Proposals,
 }
 
-impl Minds<'_> {
+impl JudgementContext<'_> {
     /// Draws for a group what its members need, if that has not been done for this proposal, and for some groups the numbers that errors
     /// follow from: see [`keeps_luck`]. Whoever has read it already needs nothing.
-    fn draw(&self, standing: &mut Standing, group: usize, bench: &mut Bench) {
-        let Standing { readers, proposal, .. } = standing;
+    fn draw(&self, state: &mut ProposalState, group: usize, bench: &mut Bench) {
+        let ProposalState { readers, proposal, .. } = state;
         if std::mem::replace(&mut readers.drawn[group], true) {
             return;
         }
@@ -67,25 +67,25 @@ impl Minds<'_> {
 
     /// The uniform number that a reader's error of judgement follows from; anything for those who judge without error. One error
     /// per lineage and reader, the same in window, vote, appeal and resubmission: retrying buys no new dice.
-    fn luck(&self, standing: &Standing, party: PartyId) -> f64 {
+    fn luck(&self, state: &ProposalState, party: PartyId) -> f64 {
         let p = party.idx();
-        if standing.readers.has(party, Marks::MAY_ERR) {
-            return standing.readers.luck[p];
+        if state.readers.has(party, Marks::MAY_ERR) {
+            return state.readers.luck[p];
         }
         if self.parties.judging[p].blur <= 0.0 {
             return 0.5;
         }
-        let lineage = self.proposals.lineage[standing.proposal.idx()].0;
+        let lineage = self.proposals.lineage[state.proposal.idx()].0;
         let group = &self.scenario.groups[self.parties.group[p].idx()];
         self.dice.uniform(Purpose::Judgement, lineage, group.key, group.place_of(party).into())
     }
 
     /// A party has read the proposal; `false` if it had before.
-    pub fn read(&self, standing: &mut Standing, party: PartyId) -> bool {
-        let is_new = !standing.readers.has(party, Marks::READ);
+    pub fn read(&self, state: &mut ProposalState, party: PartyId) -> bool {
+        let is_new = !state.readers.has(party, Marks::READ);
         if is_new {
-            let error = math::normal_quantile(self.luck(standing, party));
-            standing.readers.note_read(party, error);
+            let error = math::normal_quantile(self.luck(state, party));
+            state.readers.note_read(party, error);
         }
         is_new
     }
@@ -94,9 +94,9 @@ impl Minds<'_> {
 impl World<'_> {
     /// Lays a proposal before the members of a run who may act: whoever has read it acts today, the others find it on their desk.
     pub(in crate::world) fn lay_before(&mut self, slot: Slot, group: usize, range: Range<usize>) {
-        let World { standings, desk, dice, proposals, parties, fresh, .. } = self;
-        let standing = &mut standings[slot.idx()];
-        let marks = &standing.readers.marks[range.clone()];
+        let World { states, reading_queue, dice, proposals, parties, fresh, .. } = self;
+        let state = &mut states[slot.idx()];
+        let marks = &state.readers.marks[range.clone()];
         // Two walks without a branch, so that many are looked at once, and another only where it finds somebody.
         let have = |these, those| marks.iter().fold(false, |any, marks| any | marks.only(these, those));
         if have(Marks::MAY_ACT | Marks::READ, Marks::NONE) {
@@ -106,17 +106,17 @@ impl World<'_> {
         if !have(Marks::MAY_ACT, Marks::READ) {
             return;
         }
-        let minds = Minds { scenario: self.scenario, dice, parties, proposals };
-        minds.draw(standing, group, &mut desk.calendar.bench);
-        let need = proposals.need[standing.proposal.idx()];
+        let minds = JudgementContext { scenario: self.scenario, dice, parties, proposals };
+        minds.draw(state, group, &mut reading_queue.schedule.bench);
+        let need = proposals.need[state.proposal.idx()];
         if self.scenario.groups[group].alone {
             self.lay_before_loners(slot, group, range);
         } else {
-            let paper = Paper { slot, proposal: standing.proposal, salience: standing.salience };
+            let paper = Paper { slot, proposal: state.proposal, salience: state.salience };
             for p in range {
-                if standing.readers.marks[p].any(Marks::MAY_ACT) && !standing.readers.marks[p].any(Marks::READ) {
-                    standing.readers.work_out(p, need);
-                    standing.readers.put_on(desk, PartyId::at(p), paper);
+                if state.readers.marks[p].any(Marks::MAY_ACT) && !state.readers.marks[p].any(Marks::READ) {
+                    state.readers.work_out(p, need);
+                    state.readers.put_on(reading_queue, PartyId::at(p), paper);
                 }
             }
         }
@@ -124,28 +124,28 @@ impl World<'_> {
 
     /// Nobody reads for this stage any more from `morning` on, nor acts in it.
     pub(in crate::world) fn stop_reading(&mut self, slot: Slot, morning: Tick) {
-        let World { seats, standings, desk, .. } = self;
-        let standing = &mut standings[slot.idx()];
-        let Some(body) = standing.audience else { return };
-        standing.sitting.stopped = morning;
+        let World { seats, states, reading_queue, .. } = self;
+        let state = &mut states[slot.idx()];
+        let Some(body) = state.audience else { return };
+        state.stage_state.stopped = morning;
         for run in seats.runs(body) {
             let range = run.parties();
             if !self.scenario.groups[run.group].alone {
-                range.clone().for_each(|p| standing.readers.take_off(desk, PartyId::at(p), slot));
+                range.clone().for_each(|p| state.readers.take_off(reading_queue, PartyId::at(p), slot));
             }
-            standing.readers.marks[range].iter_mut().for_each(|marks| marks.clear(Marks::MAY_ACT));
+            state.readers.marks[range].iter_mut().for_each(|marks| marks.clear(Marks::MAY_ACT));
         }
     }
 
     /// An objection, or what somebody tells of it, makes a proposal conspicuous to those who have not read it.
     pub(in crate::world) fn raise_alarm(&mut self, slot: Slot) {
         let scenario = self.scenario;
-        let standing = &self.standings[slot.idx()];
-        let Some(body) = standing.audience else { return };
-        if standing.salience > 1.0 || scenario.value.alarm.0 <= 1.0 {
+        let state = &self.states[slot.idx()];
+        let Some(body) = state.audience else { return };
+        if state.salience > 1.0 || scenario.value.alarm.0 <= 1.0 {
             return;
         }
-        let paper = Paper { slot, proposal: standing.proposal, salience: scenario.value.alarm.0 };
+        let paper = Paper { slot, proposal: state.proposal, salience: scenario.value.alarm.0 };
         for at in 0..self.seats.runs(body).len() {
             let run = &self.seats.runs(body)[at];
             let (group, range) = (run.group, run.parties());
@@ -153,28 +153,28 @@ impl World<'_> {
                 self.rouse_loners(slot, group, range);
                 continue;
             }
-            let World { standings, desk, .. } = self;
-            let readers = &mut standings[slot.idx()].readers;
+            let World { states, reading_queue, .. } = self;
+            let readers = &mut states[slot.idx()].readers;
             for party in range.map(PartyId::at) {
                 if readers.has(party, Marks::QUEUED) {
-                    readers.take_off(desk, party, slot);
-                    readers.put_on(desk, party, paper);
+                    readers.take_off(reading_queue, party, slot);
+                    readers.put_on(reading_queue, party, paper);
                 }
             }
         }
-        self.standings[slot.idx()].salience = paper.salience;
+        self.states[slot.idx()].salience = paper.salience;
     }
 
     /// Reading of the day, outside meetings.
     pub(crate) fn read(&mut self) {
-        let World { desk, standings, fresh, events, dice, parties, proposals, .. } = self;
-        let minds = Minds { scenario: self.scenario, dice, parties, proposals };
-        desk.read(|party, slot| {
-            let standing = &mut standings[slot.idx()];
-            standing.readers.marks[party.idx()].clear(Marks::QUEUED);
-            minds.read(standing, party);
-            events.push(Event::Read(party, standing.proposal));
-            if standing.readers.has(party, Marks::MAY_ACT) {
+        let World { reading_queue, states, fresh, events, dice, parties, proposals, .. } = self;
+        let minds = JudgementContext { scenario: self.scenario, dice, parties, proposals };
+        reading_queue.read(|party, slot| {
+            let state = &mut states[slot.idx()];
+            state.readers.marks[party.idx()].clear(Marks::QUEUED);
+            minds.read(state, party);
+            events.push(Event::Read(party, state.proposal));
+            if state.readers.has(party, Marks::MAY_ACT) {
                 fresh.push((party, slot));
             }
         });

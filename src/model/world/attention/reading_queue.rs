@@ -13,7 +13,7 @@
 //! completion, ties by proposal. A reader who reads each item alone gives every item the full rate: see [`crate::world::calendar`].
 
 use crate::reuse::{emptied, emptied_each};
-use crate::world::attention::read_schedule::Calendar;
+use crate::world::attention::read_schedule::ReadSchedule;
 use crate::world::decisions::proposal_state::Slot;
 use folkmoot_base::units::{PartyId, ProposalId};
 
@@ -42,7 +42,7 @@ const ALONE: u32 = u32::MAX;
 
 /// The desks of all parties. Those who share their attention among their items have a place in its columns.
 #[derive(Clone, Debug, Default)]
-pub(in crate::world) struct Desk {
+pub(in crate::world) struct ReadingQueue {
     /// By party.
     place: Vec<u32>,
     /// By place, as all that follows.
@@ -56,23 +56,23 @@ pub(in crate::world) struct Desk {
     debt: Vec<f64>,
     items: Vec<Vec<Item>>,
     /// Of those who read each item alone.
-    pub(in crate::world) calendar: Calendar,
+    pub(in crate::world) schedule: ReadSchedule,
 }
 
-impl Desk {
+impl ReadingQueue {
     /// Clears all desks and keeps their buffers.
     pub(in crate::world) fn clear(&mut self) {
-        self.calendar.clear();
+        self.schedule.clear();
         let n_sharers = self.items.len();
-        *self = Desk {
+        *self = ReadingQueue {
             items: emptied_each(&mut self.items, n_sharers),
-            ..emptied!(self as Desk: place, sharer, rate, clock, pace, load, next, debt; calendar)
+            ..emptied!(self as ReadingQueue: place, sharer, rate, clock, pace, load, next, debt; schedule)
         };
     }
 
     /// The next party's desk: items read a tick, and whether each item gets that rate alone.
     pub(in crate::world) fn add(&mut self, rate: f64, alone: bool) {
-        self.calendar.rates.push(rate);
+        self.schedule.rates.push(rate);
         if alone {
             self.place.push(ALONE);
             return;
@@ -122,7 +122,7 @@ impl Desk {
     /// Attention spent in a meeting or in judging is taken from the days that follow.
     pub(in crate::world) fn charge(&mut self, party: PartyId, items: f64) {
         if self.is_alone(party) {
-            self.calendar.charge(party, items);
+            self.schedule.charge(party, items);
         } else {
             let p = self.place(party);
             self.debt[p] += items;
@@ -192,20 +192,20 @@ impl Desk {
 mod tests {
     use super::*;
 
-    fn desk(rate: f64) -> Desk {
-        let mut desk = Desk::default();
-        desk.clear();
-        desk.add(rate, false);
-        desk
+    fn reading_queue(rate: f64) -> ReadingQueue {
+        let mut reading_queue = ReadingQueue::default();
+        reading_queue.clear();
+        reading_queue.add(rate, false);
+        reading_queue
     }
 
     fn paper(slot: Slot, proposal: ProposalId, salience: f64) -> Paper {
         Paper { slot, proposal, salience }
     }
 
-    fn day(desk: &mut Desk) -> Vec<usize> {
+    fn day(reading_queue: &mut ReadingQueue) -> Vec<usize> {
         let mut read = Vec::new();
-        desk.read(|_, slot| read.push(slot.idx()));
+        reading_queue.read(|_, slot| read.push(slot.idx()));
         read
     }
 
@@ -213,33 +213,33 @@ mod tests {
 
     #[test]
     fn what_is_left_of_a_day_goes_to_the_other_items() {
-        let mut desk = desk(1.0);
-        desk.put(ME, 0.25, paper(Slot(0), ProposalId(0), 1.0));
-        desk.put(ME, 0.75, paper(Slot(1), ProposalId(1), 1.0));
-        desk.put(ME, 0.5, paper(Slot(2), ProposalId(2), 1.0));
+        let mut reading_queue = reading_queue(1.0);
+        reading_queue.put(ME, 0.25, paper(Slot(0), ProposalId(0), 1.0));
+        reading_queue.put(ME, 0.75, paper(Slot(1), ProposalId(1), 1.0));
+        reading_queue.put(ME, 0.5, paper(Slot(2), ProposalId(2), 1.0));
         // A third each until 0.25 is reached (0.75 spent), then the last quarter of the day halves: 0.375 each.
-        assert_eq!(day(&mut desk), [0]);
-        assert!((desk.take(ME, Slot(1)).expect("unread") - 0.375).abs() < 1e-12);
-        assert!((desk.take(ME, Slot(2)).expect("unread") - 0.125).abs() < 1e-12);
+        assert_eq!(day(&mut reading_queue), [0]);
+        assert!((reading_queue.take(ME, Slot(1)).expect("unread") - 0.375).abs() < 1e-12);
+        assert!((reading_queue.take(ME, Slot(2)).expect("unread") - 0.125).abs() < 1e-12);
     }
 
     #[test]
     fn a_conspicuous_item_is_read_first_and_ties_go_to_the_older_proposal() {
-        let mut desk = desk(1.0);
-        desk.put(ME, 1.0, paper(Slot(1), ProposalId(9), 1.0));
-        desk.put(ME, 1.0, paper(Slot(0), ProposalId(3), 1.0));
-        desk.put(ME, 1.0, paper(Slot(2), ProposalId(4), 2.0));
-        let read: Vec<_> = (0..4).flat_map(|_| day(&mut desk)).collect();
+        let mut reading_queue = reading_queue(1.0);
+        reading_queue.put(ME, 1.0, paper(Slot(1), ProposalId(9), 1.0));
+        reading_queue.put(ME, 1.0, paper(Slot(0), ProposalId(3), 1.0));
+        reading_queue.put(ME, 1.0, paper(Slot(2), ProposalId(4), 2.0));
+        let read: Vec<_> = (0..4).flat_map(|_| day(&mut reading_queue)).collect();
         assert_eq!(read, [2, 0, 1]);
     }
 
     #[test]
     fn a_debt_is_paid_before_anything_is_read() {
-        let mut desk = desk(1.0);
-        desk.put(ME, 0.5, paper(Slot(0), ProposalId(0), 1.0));
-        desk.charge(ME, 1.75);
-        assert_eq!(day(&mut desk), [0_usize; 0]);
-        assert_eq!(day(&mut desk), [0_usize; 0]);
-        assert_eq!(day(&mut desk), [0]);
+        let mut reading_queue = reading_queue(1.0);
+        reading_queue.put(ME, 0.5, paper(Slot(0), ProposalId(0), 1.0));
+        reading_queue.charge(ME, 1.75);
+        assert_eq!(day(&mut reading_queue), [0_usize; 0]);
+        assert_eq!(day(&mut reading_queue), [0_usize; 0]);
+        assert_eq!(day(&mut reading_queue), [0]);
     }
 }

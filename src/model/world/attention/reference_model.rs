@@ -66,12 +66,12 @@ impl<'s> SideBySide<'s> {
         let mut chance = Dice::new(seed, 0).stream(Purpose::Attention, Key::NONE, Key::NONE, 0);
         let mut world = World::empty(scenario, seed);
         world.restart(seed);
-        world.desk.clear();
+        world.reading_queue.clear();
         let mut readers = Vec::new();
         for (p, group) in world.parties.group.iter().enumerate() {
             let rate = (2.0 * chance.uniform() * chance.uniform() - 0.02).max(0.0);
             let alone = scenario.groups[group.idx()].alone;
-            world.desk.add(rate, alone);
+            world.reading_queue.add(rate, alone);
             readers.push(Reader { party: PartyId::at(p), rate, alone, debt: 0.0, needs: Vec::new() });
         }
         let plans = scenario.sources.iter().position(|source| scenario.kinds[source.kind.idx()].name == "strategy");
@@ -88,10 +88,10 @@ impl<'s> SideBySide<'s> {
             self.submit();
         }
         let SideBySide { world, topics, chance, .. } = self;
-        for slot in world.docket.open().to_vec() {
-            let proposal = world.standings[slot.idx()].proposal;
+        for slot in world.open_proposals.open().to_vec() {
+            let proposal = world.states[slot.idx()].proposal;
             let topic = &mut topics[proposal.idx()];
-            if topic.open && (world.sitting(slot).closes <= world.now || chance.uniform() < 0.1) {
+            if topic.open && (world.stage_state(slot).closes <= world.now || chance.uniform() < 0.1) {
                 topic.open = false;
                 world.close_books(slot, world.now);
                 if chance.uniform() < 0.5 {
@@ -158,10 +158,10 @@ impl<'s> SideBySide<'s> {
             if chance.uniform() < 0.1 {
                 let items = 3.0 * reader.rate * chance.uniform();
                 reader.debt += items;
-                world.desk.charge(reader.party, items);
+                world.reading_queue.charge(reader.party, items);
             }
         }
-        world.clear_docket();
+        world.release_decided_slots();
         world.end_tick();
     }
 }
@@ -179,7 +179,7 @@ fn everybody_finishes_what_it_would_if_it_read_every_day() {
             both.morning();
             let [fast, slow] = both.read();
             assert_eq!(fast, slow, "seed {seed}, day {day}");
-            fast.iter().for_each(|(party, _)| n_read[usize::from(both.world.desk.is_alone(*party))] += 1);
+            fast.iter().for_each(|(party, _)| n_read[usize::from(both.world.reading_queue.is_alone(*party))] += 1);
             both.evening();
         }
     }

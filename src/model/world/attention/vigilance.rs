@@ -9,7 +9,7 @@ use crate::event::Event;
 use crate::reuse::reusable;
 use crate::scenario::{BodyKind, Pays, Scenario, Source};
 use crate::world::decisions::proposal_state::Slot;
-use crate::world::decisions::stage_state::Sitting;
+use crate::world::decisions::stage_state::StageState;
 use crate::world::{Parties, World};
 use folkmoot_base::units::{BodyId, Money, PartyId, ProposalId, share_of};
 
@@ -28,7 +28,7 @@ struct Fear {
 }
 
 /// How a request is met on the day on which it comes.
-pub(in crate::world) struct Welcome {
+pub(in crate::world) struct InitialScrutiny {
     /// Share of the money at hand that it asks for, 0 to 1.
     pub stakes: f64,
     /// Attention that reading it takes, items.
@@ -66,7 +66,7 @@ impl Concerns {
 
 impl World<'_> {
     /// How people meet a request of this party.
-    pub(in crate::world) fn welcome(&self, source: &Source, cost: Money, proposer: PartyId) -> Welcome {
+    pub(in crate::world) fn welcome(&self, source: &Source, cost: Money, proposer: PartyId) -> InitialScrutiny {
         let law = &self.scenario.organisation.vigilance;
         let asks = self.treasury.is_limited() && source.pays != Pays::Nothing;
         let stakes =
@@ -74,7 +74,7 @@ impl World<'_> {
         let distrust = self.parties.distrust[proposer.idx()];
         let alarm = self.scenario.value.alarm.0.max(1.0);
         let draws = folkmoot_base::math::sqrt(stakes / law.materiality.value()).max(1.0) * (1.0 + (alarm - 1.0) * distrust);
-        Welcome { stakes, need: 1.0 / draws, doubt: 1.0 - (1.0 - law.suspicion.value()) * (1.0 - distrust) }
+        InitialScrutiny { stakes, need: 1.0 / draws, doubt: 1.0 - (1.0 - law.suspicion.value()) * (1.0 - distrust) }
     }
 
     /// Diverted share of the money at hand on the day on which a proposal came.
@@ -86,15 +86,15 @@ impl World<'_> {
     /// People trust a party less, and doubt whatever else it has asked for: whoever has let that pass in silence looks at it again.
     pub(in crate::world) fn distrust(&mut self, party: PartyId, by: f64) {
         let by = by.min(1.0);
-        let World { parties, proposals, standings, docket, .. } = self;
+        let World { parties, proposals, states, open_proposals, .. } = self;
         let distrust = &mut parties.distrust[party.idx()];
         *distrust += (1.0 - *distrust) * by;
-        for slot in docket.open().iter().filter(|_| by > 0.0) {
-            let standing = &mut standings[slot.idx()];
-            let at = standing.proposal.idx();
+        for slot in open_proposals.open().iter().filter(|_| by > 0.0) {
+            let state = &mut states[slot.idx()];
+            let at = state.proposal.idx();
             if proposals.proposer[at] == party {
                 proposals.doubt[at] += (1.0 - proposals.doubt[at]) * by;
-                standing.doubted = true;
+                state.doubted = true;
             }
         }
     }
@@ -109,7 +109,7 @@ impl World<'_> {
     pub(in crate::world) fn note_accusations(&mut self, proposal: ProposalId) {
         let scenario = self.scenario;
         let at = proposal.idx();
-        let Sitting { accusers, took_part, .. } = *self.sitting(self.proposals.slot[at]);
+        let StageState { accusers, took_part, .. } = *self.stage_state(self.proposals.slot[at]);
         let body = scenario.sources[self.proposals.source[at].idx()].body;
         if accusers > 0 && scenario.bodies[body.idx()].kind != BodyKind::Community {
             let share = f64::from(accusers) / f64::from(took_part.max(accusers));
@@ -131,14 +131,14 @@ impl World<'_> {
             satisfaction[fear.party.idx()] += if is_his { fear.felt.min(felt) } else { 0.0 };
             !is_his
         });
-        self.climate.stir();
+        self.sentiment.stir();
     }
 
     /// Somebody has read what only time can stop any more, and thinks ill of it.
     ///
     /// * `bad`: how ill, units of merit.
     pub(in crate::world) fn dread(&mut self, party: PartyId, slot: Slot, bad: f64) {
-        let proposal = self.standings[slot.idx()].proposal;
+        let proposal = self.states[slot.idx()].proposal;
         let felt = self.scenario.organisation.vigilance.reaction.0 * self.proposals.stakes[proposal.idx()] * bad;
         let place = self.concerns.fears.binary_search_by_key(&(proposal, party), |fear| (fear.proposal, fear.party));
         let more = felt - place.map_or(0.0, |before| self.concerns.fears[before].felt);
@@ -148,7 +148,7 @@ impl World<'_> {
                 Ok(before) => self.concerns.fears[before].felt = felt,
                 Err(place) => self.concerns.fears.insert(place, Fear { proposal, party, felt }),
             }
-            self.climate.stir();
+            self.sentiment.stir();
         }
     }
 
@@ -158,16 +158,16 @@ impl World<'_> {
         if is_executed && self.proposals.diverted[proposal.idx()] > Money(0) {
             return;
         }
-        let World { concerns: Concerns { fears, .. }, parties, climate, .. } = self;
+        let World { concerns: Concerns { fears, .. }, parties, sentiment, .. } = self;
         for fear in fears.extract_if(.., |fear| fear.proposal == proposal).filter(|_| !is_executed) {
             parties.satisfaction[fear.party.idx()] += fear.felt;
-            climate.stir();
+            sentiment.stir();
         }
     }
 
     /// Somebody tells others that money would go astray: they believe it by half, and look.
     pub(in crate::world) fn spread(&mut self, party: PartyId, slot: Slot) {
-        let proposal = self.standings[slot.idx()].proposal;
+        let proposal = self.states[slot.idx()].proposal;
         let at = proposal.idx();
         if !std::mem::replace(&mut self.proposals.told[at], true) {
             self.proposals.doubt[at] += 0.5 * (1.0 - self.proposals.doubt[at]);

@@ -8,32 +8,32 @@ use folkmoot_base::units::{KindId, PartyId, ProposalId};
 
 /// What waits, and how everybody's requests stand.
 #[derive(Default)]
-pub(in crate::world) struct Lobby {
+pub(in crate::world) struct AdmissionQueue {
     waiting: Vec<ProposalId>,
     /// By kind and party; empty until a kind with limits is asked for.
     applicants: Vec<Applicant>,
 }
 
-reusable!(Lobby: waiting, applicants);
+reusable!(AdmissionQueue: waiting, applicants);
 
 impl World<'_> {
     /// A new proposal enters its route, or waits.
     pub(in crate::world) fn present(&mut self, proposal: ProposalId) {
         if !self.admit(proposal) {
-            self.lobby.waiting.push(proposal);
+            self.admission_queue.waiting.push(proposal);
         }
     }
 
     /// The morning: what has waited enters, the oldest first, as far as there is room.
     pub(crate) fn admit_waiting(&mut self) {
-        let mut waiting = std::mem::take(&mut self.lobby.waiting);
+        let mut waiting = std::mem::take(&mut self.admission_queue.waiting);
         waiting.retain(|proposal| !self.admit(*proposal));
-        self.lobby.waiting = waiting;
+        self.admission_queue.waiting = waiting;
     }
 
     /// Whether a request of this party's would enter its route today.
     pub(in crate::world) fn has_room(&self, kind: KindId, party: PartyId) -> bool {
-        let applicant = self.lobby.applicants.get(self.applicant_idx(kind, party)).copied().unwrap_or_default();
+        let applicant = self.admission_queue.applicants.get(self.applicant_idx(kind, party)).copied().unwrap_or_default();
         self.scenario.kinds[kind.idx()].admission.has_room(applicant, self.now)
     }
 
@@ -75,7 +75,7 @@ impl World<'_> {
         }
         match route::begin(&self.scenario.kinds[kind.idx()].route, self.proposals.cost[proposal.idx()]) {
             Step::Enter(stage) => self.queues.join(proposal, stage, self.now),
-            _ => self.docket.accept(proposal),
+            _ => self.open_proposals.accept(proposal),
         }
         true
     }
@@ -85,8 +85,8 @@ impl World<'_> {
         let kind = self.kind_of(proposal);
         self.scenario.kinds[kind.idx()].admission.is_paced().then(|| {
             let idx = self.applicant_idx(kind, self.proposals.proposer[proposal.idx()]);
-            self.lobby.applicants.resize(self.scenario.kinds.len() * self.parties.group.len(), Applicant::default());
-            &mut self.lobby.applicants[idx]
+            self.admission_queue.applicants.resize(self.scenario.kinds.len() * self.parties.group.len(), Applicant::default());
+            &mut self.admission_queue.applicants[idx]
         })
     }
 

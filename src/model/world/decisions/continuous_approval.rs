@@ -24,11 +24,11 @@ impl InForce {
 
 /// What is in force, by stage of a kind.
 #[derive(Default)]
-pub(in crate::world) struct Hats {
+pub(in crate::world) struct Incumbents {
     in_force: Vec<InForce>,
 }
 
-impl Hats {
+impl Incumbents {
     /// Nothing is in force.
     pub fn restart(&mut self, n_rows: usize) {
         self.in_force.resize_with(n_rows, InForce::default);
@@ -55,13 +55,13 @@ impl Hats {
 impl World<'_> {
     /// A proposal takes the place of what was in force.
     pub(in crate::world) fn lift(&mut self, slot: Slot) {
-        let standing = &self.standings[slot.idx()];
-        let row = self.row_of_kind(standing.proposal, standing.sitting.stage);
-        let there = &mut self.hats.in_force[row];
-        there.approval = standing.sitting.count.yes.weight;
+        let state = &self.states[slot.idx()];
+        let row = self.row_of_kind(state.proposal, state.stage_state.stage);
+        let there = &mut self.incumbents.in_force[row];
+        there.approval = state.stage_state.count.yes.weight;
         there.supporters.clear();
-        let readers = &standing.readers;
+        let readers = &state.readers;
         let approves = (0_u32..).zip(&readers.act).filter(|(_, act)| **act == Act::Yes);
-        there.supporters.extend(approves.map(|(party, _)| (PartyId(party), standing.sitting.weight[party as usize])));
+        there.supporters.extend(approves.map(|(party, _)| (PartyId(party), state.stage_state.weight[party as usize])));
     }
 }

@@ -3,7 +3,7 @@
 use crate::scenario::Scenario;
 use crate::world::World;
 use crate::world::attention::readers::Act;
-use crate::world::decisions::proposal_state::{Slot, Standing};
+use crate::world::decisions::proposal_state::{ProposalState, Slot};
 use folkmoot_base::rules::choice::{Choice, Slate};
 use folkmoot_base::rules::round::{Request, Table};
 use folkmoot_base::rules::{Mechanism, Round, Rule};
@@ -62,13 +62,13 @@ impl World<'_> {
     /// Finds those who have waited in a stage for this morning, the oldest first; `false` if there are none.
     fn gather(&self, rule: &dyn Rule, (kind, stage): (usize, u8), waiting: &mut Vec<Slot>) -> bool {
         waiting.clear();
-        waiting.extend(self.docket.open().iter().copied().filter(|slot| {
-            let standing = &self.standings[slot.idx()];
+        waiting.extend(self.open_proposals.open().iter().copied().filter(|slot| {
+            let state = &self.states[slot.idx()];
             let here =
-                standing.sitting.live && standing.sitting.stage.0 == stage && rule.ends(standing.sitting.opened) <= self.now;
-            here && self.kind_of(standing.proposal).idx() == kind
+                state.stage_state.live && state.stage_state.stage.0 == stage && rule.ends(state.stage_state.opened) <= self.now;
+            here && self.kind_of(state.proposal).idx() == kind
         }));
-        waiting.sort_unstable_by_key(|slot| self.standings[slot.idx()].proposal);
+        waiting.sort_unstable_by_key(|slot| self.states[slot.idx()].proposal);
         !waiting.is_empty()
     }
 
@@ -87,17 +87,17 @@ impl World<'_> {
 
     fn share_out(&mut self, rule: &Round, rounds: &mut Rounds) {
         let Rounds { table, waiting, promised, .. } = rounds;
-        let World { standings, proposals, treasury, .. } = self;
+        let World { states, proposals, treasury, .. } = self;
         table.clear();
         table.requests.extend(waiting.iter().map(|slot| {
-            let standing = &standings[slot.idx()];
-            Request { cost: proposals.cost[standing.proposal.idx()], count: standing.sitting.count }
+            let state = &states[slot.idx()];
+            Request { cost: proposals.cost[state.proposal.idx()], count: state.stage_state.count }
         }));
         if rule.by.asks_who() {
-            for party in 0..standings[waiting[0].idx()].readers.act.len() {
+            for party in 0..states[waiting[0].idx()].readers.act.len() {
                 table.add_voter(waiting.iter().map(|slot| {
-                    let Standing { readers, sitting, .. } = &standings[slot.idx()];
-                    if readers.act[party] == Act::Yes { sitting.weight[party].0 } else { 0 }
+                    let ProposalState { readers, stage_state, .. } = &states[slot.idx()];
+                    if readers.act[party] == Act::Yes { stage_state.weight[party].0 } else { 0 }
                 }));
             }
         }
@@ -105,9 +105,9 @@ impl World<'_> {
         let budget = if treasury.is_limited() { rule.budget.min(free) } else { rule.budget };
         rule.share_out(budget, table);
         for (slot, passes) in waiting.iter().zip(&table.passes) {
-            standings[slot.idx()].sitting.chosen = Some(*passes);
+            states[slot.idx()].stage_state.chosen = Some(*passes);
             if *passes {
-                *promised += proposals.cost[standings[slot.idx()].proposal.idx()];
+                *promised += proposals.cost[states[slot.idx()].proposal.idx()];
             }
         }
     }

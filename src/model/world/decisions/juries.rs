@@ -4,7 +4,7 @@ use crate::event::Event;
 use crate::reuse::reusable;
 use crate::world::World;
 use crate::world::attention::readers::{Act, Marks};
-use crate::world::decisions::proposal_state::{Slot, Standing};
+use crate::world::decisions::proposal_state::{ProposalState, Slot};
 use folkmoot_base::rules::Ending;
 use folkmoot_base::rules::dispute::jury::{self, Jury};
 use folkmoot_base::units::{Money, PartyId, ProposalId};
@@ -40,7 +40,7 @@ impl Cases {
 impl World<'_> {
     /// The proposer pays the fees of the first round, as far as its purse goes.
     pub(in crate::world) fn open_case(&mut self, rule: &Jury, slot: Slot) {
-        let Standing { proposal, round, .. } = self.standings[slot.idx()];
+        let ProposalState { proposal, round, .. } = self.states[slot.idx()];
         if round == 0 {
             let proposer = self.proposals.proposer[proposal.idx()];
             let fees = rule.fees_of(0).min(self.parties.purse_of(proposer));
@@ -49,7 +49,7 @@ impl World<'_> {
     }
 
     fn pay_fees(&mut self, slot: Slot, party: PartyId, fees: Money) {
-        let Standing { proposal, round, .. } = self.standings[slot.idx()];
+        let ProposalState { proposal, round, .. } = self.states[slot.idx()];
         if fees > Money(0) {
             self.parties.take_from_purse(party, fees);
             self.stakes.cases.fees.push((proposal, round, fees));
@@ -60,23 +60,23 @@ impl World<'_> {
     /// A round has ended: notes what its jurors said, and says whether somebody appeals. If nobody does, everybody is paid.
     pub(in crate::world) fn close_round(&mut self, rule: &Jury, slot: Slot, ending: Ending) -> bool {
         self.note_jurors(rule, slot);
-        let Standing { proposal, round, .. } = self.standings[slot.idx()];
+        let ProposalState { proposal, round, .. } = self.states[slot.idx()];
         if round < rule.appeals
             && let Some(party) = self.appellant(slot, ending, rule.fees_of(round + 1))
         {
-            self.standings[slot.idx()].round += 1;
+            self.states[slot.idx()].round += 1;
             self.pay_fees(slot, party, rule.fees_of(round + 1));
             return true;
         }
         (0..=round).for_each(|round| self.pay_jurors(proposal, round, ending));
-        self.standings[slot.idx()].round = 0;
+        self.states[slot.idx()].round = 0;
         false
     }
 
     fn note_jurors(&mut self, rule: &Jury, slot: Slot) {
-        let World { standings, seats, parties, stakes, events, .. } = self;
-        let Standing { proposal, round, sitting, readers, .. } = &standings[slot.idx()];
-        let members = seats.row(sitting.row).body.into_iter().flat_map(|body| seats.members(body));
+        let World { states, seats, parties, stakes, events, .. } = self;
+        let ProposalState { proposal, round, stage_state, readers, .. } = &states[slot.idx()];
+        let members = seats.row(stage_state.row).body.into_iter().flat_map(|body| seats.members(body));
         for party in members.filter(|party| readers.has(*party, Marks::SEATED)) {
             let stake = rule.stake.min(parties.purse_of(party));
             if stake > Money(0) {
@@ -91,7 +91,7 @@ impl World<'_> {
     /// Who appeals: the proposer against what stops it; against what lets it pass whoever has most money of those who staked any
     /// against it, or sat on the jury and said no.
     fn appellant(&self, slot: Slot, ending: Ending, fees: Money) -> Option<PartyId> {
-        let Standing { proposal, round, .. } = self.standings[slot.idx()];
+        let ProposalState { proposal, round, .. } = self.states[slot.idx()];
         let pays = |party: &PartyId| self.parties.active[party.idx()] && self.parties.purse_of(*party) >= fees;
         if ending != Ending::Pass {
             return Some(self.proposals.proposer[proposal.idx()]).filter(pays);

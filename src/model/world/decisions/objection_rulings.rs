@@ -6,8 +6,8 @@ use crate::event::Event;
 use crate::reuse::reusable;
 use crate::world::World;
 use crate::world::attention::readers::{Act, Marks};
-use crate::world::attention::reading::Minds;
-use crate::world::decisions::proposal_state::{Slot, Standing};
+use crate::world::attention::reading::JudgementContext;
+use crate::world::decisions::proposal_state::{ProposalState, Slot};
 use folkmoot_base::rules::optimistic::Ground;
 use folkmoot_base::rules::route::{Judge, Stage};
 use folkmoot_base::rules::{Asks, objection};
@@ -37,15 +37,15 @@ pub struct Hearing {
 
 /// Objections that wait, and the hearings of the day with their judges.
 #[derive(Default)]
-pub(in crate::world) struct Court {
+pub(in crate::world) struct PendingObjections {
     objections: Vec<Objection>,
     hearings: Vec<Hearing>,
     judges: Vec<PartyId>,
 }
 
-reusable!(Court: objections, hearings, judges);
+reusable!(PendingObjections: objections, hearings, judges);
 
-impl Court {
+impl PendingObjections {
     /// What is judged at a hearing, of which proposal, and by whom.
     pub fn hearing(&self, hearing: &Hearing) -> (Ground, Slot, &[PartyId]) {
         let Objection { ground, slot, .. } = self.objections[hearing.objection];
@@ -58,8 +58,8 @@ impl Court {
     }
 
     /// Puts the latest objections in an order that no act of the day has a say in: meetings hear them in it until their slots are used up.
-    pub fn sort_from(&mut self, first: usize, standings: &[Standing]) {
-        self.objections[first..].sort_unstable_by_key(|objection| (objection.party, standings[objection.slot.idx()].proposal));
+    pub fn sort_from(&mut self, first: usize, states: &[ProposalState]) {
+        self.objections[first..].sort_unstable_by_key(|objection| (objection.party, states[objection.slot.idx()].proposal));
     }
 
     /// Nobody will rule on objections in a stage that has ended.
@@ -71,39 +71,39 @@ impl Court {
 impl World<'_> {
     /// The objections that are judged today.
     pub(crate) fn hearings(&self) -> &[Hearing] {
-        &self.court.hearings
+        &self.objections.hearings
     }
 
     /// Judges have spoken: a tie lets the objection stand.
     pub(in crate::world) fn rule(&mut self, hearing: u32, upheld: u32, struck: u32) {
-        let objection = self.court.hearings[hearing as usize].objection;
-        let Objection { slot, party, .. } = self.court.objections[objection];
-        let standing = &mut self.standings[slot.idx()];
-        let weight = standing.sitting.weight[party.idx()];
-        standing.sitting.pending.take(weight);
-        standing.sitting.touched = true;
-        let proposal = standing.proposal;
+        let objection = self.objections.hearings[hearing as usize].objection;
+        let Objection { slot, party, .. } = self.objections.objections[objection];
+        let state = &mut self.states[slot.idx()];
+        let weight = state.stage_state.weight[party.idx()];
+        state.stage_state.pending.take(weight);
+        state.stage_state.touched = true;
+        let proposal = state.proposal;
         let stands = upheld >= struck;
         self.release_bonds(slot, Some(party), stands);
         if stands {
             self.let_stand(slot, party);
         } else if self.stage(slot).mechanism.asks() == Asks::Consent {
             // Whoever is not heard has spoken all the same: nothing of it stands in the way.
-            let standing = &mut self.standings[slot.idx()];
-            standing.readers.act[party.idx()] = Act::Yes;
-            standing.sitting.count.yes.add(weight);
+            let state = &mut self.states[slot.idx()];
+            state.readers.act[party.idx()] = Act::Yes;
+            state.stage_state.count.yes.add(weight);
         } else {
-            self.standings[slot.idx()].readers.act[party.idx()] = Act::None;
+            self.states[slot.idx()].readers.act[party.idx()] = Act::None;
         }
-        self.court.objections[objection].due = RULED;
+        self.objections.objections[objection].due = RULED;
         self.events.push(Event::Judged(party, proposal, stands, upheld + struck));
     }
 
     /// Forgets the hearings of the day.
     pub(in crate::world) fn close_hearings(&mut self) {
-        self.court.objections.retain(|objection| objection.due != RULED);
-        self.court.hearings.clear();
-        self.court.judges.clear();
+        self.objections.objections.retain(|objection| objection.due != RULED);
+        self.objections.hearings.clear();
+        self.objections.judges.clear();
     }
 
     /// Files an objection: struck at once if its grounds are not on the list, else judged or standing.
@@ -115,7 +115,7 @@ impl World<'_> {
     ) -> Option<bool> {
         let listed = stage.mechanism.grounds().is_none_or(|grounds| grounds.contains(&ground));
         let listed = ground != Ground::PrivateInterest && listed;
-        let row = self.sitting(slot).row;
+        let row = self.stage_state(slot).row;
         let tests = stage.mechanism.tests();
         if !listed || !tests.is_empty() && !self.claims((party, slot), ground).passes(tests) {
             return Some(false);
@@ -130,18 +130,18 @@ impl World<'_> {
         };
         let at_meeting = stage.judging.is_none() && self.scenario.bodies[judges.idx()].meets.is_some();
         let due = if at_meeting { Tick::NEVER } else { self.now + stage.judging.unwrap_or(self.scenario.judging) };
-        let standing = &mut self.standings[slot.idx()];
-        standing.readers.act[party.idx()] = Act::Judged;
-        standing.sitting.pending.add(standing.sitting.weight[party.idx()]);
-        self.court.objections.push(Objection { slot, party, judges, due, ground });
+        let state = &mut self.states[slot.idx()];
+        state.readers.act[party.idx()] = Act::Judged;
+        state.stage_state.pending.add(state.stage_state.weight[party.idx()]);
+        self.objections.objections.push(Objection { slot, party, judges, due, ground });
         None
     }
 
     /// What is so of an objection, as far as the model knows it: see [`folkmoot_base::rules::objection::Test`].
     fn claims(&self, (party, slot): (PartyId, Slot), ground: Ground) -> objection::Objection {
-        let World { proposals, compass, ideals, .. } = self;
-        let (course, purpose) = (compass.course(), compass.purpose());
-        let at = self.standings[slot.idx()].proposal.idx();
+        let World { proposals, position, ideals, .. } = self;
+        let (course, purpose) = (position.course(), position.purpose());
+        let at = self.states[slot.idx()].proposal.idx();
         let ahead = moved(course, &self.step_now(at));
         let leads_away = distance_squared(&ahead, purpose) > distance_squared(course, purpose);
         objection::Objection {
@@ -155,27 +155,27 @@ impl World<'_> {
 
     /// An objection counts.
     fn let_stand(&mut self, slot: Slot, party: PartyId) {
-        let standing = &mut self.standings[slot.idx()];
-        let readers = &mut standing.readers;
+        let state = &mut self.states[slot.idx()];
+        let readers = &mut state.readers;
         readers.act[party.idx()] = Act::Stands;
-        let weight = standing.sitting.weight[party.idx()];
-        standing.sitting.objections.add(weight);
-        let run = standing.sitting.run_of[self.parties.group[party.idx()].idx()];
-        standing.sitting.groups[run as usize].objections.add(weight);
+        let weight = state.stage_state.weight[party.idx()];
+        state.stage_state.objections.add(weight);
+        let run = state.stage_state.run_of[self.parties.group[party.idx()].idx()];
+        state.stage_state.groups[run as usize].objections.add(weight);
     }
 
     /// Calls the judges of objections whose time has come outside meetings.
     pub(crate) fn call_judges(&mut self) {
-        for objection in 0..self.court.objections.len() {
-            if self.court.objections[objection].due <= self.now {
-                let judges = self.court.objections[objection].judges;
-                let first = self.court.judges.len();
+        for objection in 0..self.objections.objections.len() {
+            if self.objections.objections[objection].due <= self.now {
+                let judges = self.objections.objections[objection].judges;
+                let first = self.objections.judges.len();
                 // On a panel that was drawn for it only those who were drawn judge.
-                let slot = self.court.objections[objection].slot;
+                let slot = self.objections.objections[objection].slot;
                 let drawn = self.scenario.bodies[judges.idx()].drawn.is_some();
-                let sits = |party: PartyId| !drawn || self.standings[slot.idx()].seats(party);
+                let sits = |party: PartyId| !drawn || self.states[slot.idx()].seats(party);
                 for party in self.seats.members(judges).filter(|party| self.parties.active[party.idx()] && sits(*party)) {
-                    self.court.judges.push(party);
+                    self.objections.judges.push(party);
                 }
                 self.swear_in(objection, first);
             }
@@ -184,12 +184,13 @@ impl World<'_> {
 
     /// Puts objections that wait for this body before its meeting. Each takes a slot.
     pub(in crate::world) fn hear_objections(&mut self, body: BodyId, slots: &mut u32) {
-        for objection in 0..self.court.objections.len() {
-            let waits = self.court.objections[objection].due == Tick::NEVER && self.court.objections[objection].judges == body;
+        for objection in 0..self.objections.objections.len() {
+            let waits =
+                self.objections.objections[objection].due == Tick::NEVER && self.objections.objections[objection].judges == body;
             if waits && *slots > 0 {
                 *slots -= 1;
-                let first = self.court.judges.len();
-                self.court.judges.extend_from_slice(self.hall.present());
+                let first = self.objections.judges.len();
+                self.objections.judges.extend_from_slice(self.agendas.present());
                 self.swear_in(objection, first);
             }
         }
@@ -197,24 +198,24 @@ impl World<'_> {
 
     /// Keeps those who may judge: nobody who objected to the proposal, nor its proposer. They read what they judge.
     fn swear_in(&mut self, objection: usize, first: usize) {
-        let World { court, standings, proposals, desk, fresh, events, dice, parties, .. } = self;
-        let Court { objections, hearings, judges } = court;
-        let minds = Minds { scenario: self.scenario, dice, parties, proposals };
+        let World { objections, states, proposals, reading_queue, fresh, events, dice, parties, .. } = self;
+        let PendingObjections { objections, hearings, judges } = objections;
+        let minds = JudgementContext { scenario: self.scenario, dice, parties, proposals };
         let slot = objections[objection].slot;
-        let standing = &mut standings[slot.idx()];
-        let id = standing.proposal;
+        let state = &mut states[slot.idx()];
+        let id = state.proposal;
         let proposal = id.idx();
         let mut kept = first;
         for at in first..judges.len() {
             let party = judges[at];
-            if standing.readers.has(party, Marks::OBJECTED) || party == proposals.proposer[proposal] {
+            if state.readers.has(party, Marks::OBJECTED) || party == proposals.proposer[proposal] {
                 continue;
             }
-            if minds.read(standing, party) {
+            if minds.read(state, party) {
                 events.push(Event::Read(party, id));
-                standing.readers.clear_away(desk, party, slot);
-                desk.charge(party, proposals.need[proposal]);
-                if standing.readers.has(party, Marks::MAY_ACT) {
+                state.readers.clear_away(reading_queue, party, slot);
+                reading_queue.charge(party, proposals.need[proposal]);
+                if state.readers.has(party, Marks::MAY_ACT) {
                     fresh.push((party, slot));
                 }
             }

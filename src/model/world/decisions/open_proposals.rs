@@ -2,12 +2,12 @@
 
 use crate::reuse::emptied;
 use crate::world::World;
-use crate::world::decisions::proposal_state::{Slot, Standing};
+use crate::world::decisions::proposal_state::{ProposalState, Slot};
 use folkmoot_base::units::ProposalId;
 
 /// The slots that are in use, and those that are not.
 #[derive(Default)]
-pub(in crate::world) struct Docket {
+pub(in crate::world) struct OpenProposals {
     open: Vec<Slot>,
     free: Vec<Slot>,
     accepted: Vec<ProposalId>,
@@ -16,7 +16,7 @@ pub(in crate::world) struct Docket {
     n_decided: usize,
 }
 
-impl Docket {
+impl OpenProposals {
     /// Proposals in their route, the oldest first.
     pub fn open(&self) -> &[Slot] {
         &self.open
@@ -46,34 +46,34 @@ impl Docket {
 
 impl World<'_> {
     /// Nothing is open, and slots are given out as they would be in a new world.
-    pub(in crate::world) fn restart_docket(&mut self) {
-        let World { docket, standings, seats, .. } = self;
-        docket.open.iter().for_each(|slot| standings[slot.idx()].sitting.weight = seats.weights(None));
-        *docket = emptied!(docket as Docket: open, free, accepted, decided);
-        docket.free.extend((0..standings.len()).rev().map(slot_at));
+    pub(in crate::world) fn restart_open_proposals(&mut self) {
+        let World { open_proposals, states, seats, .. } = self;
+        open_proposals.open.iter().for_each(|slot| states[slot.idx()].stage_state.weight = seats.weights(None));
+        *open_proposals = emptied!(open_proposals as OpenProposals: open, free, accepted, decided);
+        open_proposals.free.extend((0..states.len()).rev().map(slot_at));
     }
 
     /// Puts a new proposal on the docket.
     pub(in crate::world) fn take_slot(&mut self, proposal: ProposalId) -> Slot {
-        let slot = self.docket.free.pop().unwrap_or_else(|| slot_at(self.standings.len()));
-        match self.standings.get_mut(slot.idx()) {
-            Some(standing) => standing.restart(proposal),
-            None => self.standings.push(Standing::new(proposal, self.scenario)),
+        let slot = self.open_proposals.free.pop().unwrap_or_else(|| slot_at(self.states.len()));
+        match self.states.get_mut(slot.idx()) {
+            Some(state) => state.restart(proposal),
+            None => self.states.push(ProposalState::new(proposal, self.scenario)),
         }
-        self.docket.open.push(slot);
+        self.open_proposals.open.push(slot);
         slot
     }
 
     /// The evening: other proposals may have the places of those that were decided today.
-    pub(in crate::world) fn clear_docket(&mut self) {
-        let World { docket, standings, proposals, seats, .. } = self;
-        docket.accepted.clear();
-        if docket.decided.is_empty() {
+    pub(in crate::world) fn release_decided_slots(&mut self) {
+        let World { open_proposals, states, proposals, seats, .. } = self;
+        open_proposals.accepted.clear();
+        if open_proposals.decided.is_empty() {
             return;
         }
-        docket.open.retain(|slot| proposals.outcome[standings[slot.idx()].proposal.idx()].is_none());
-        docket.decided.iter().for_each(|slot| standings[slot.idx()].sitting.weight = seats.weights(None));
-        docket.free.append(&mut docket.decided);
+        open_proposals.open.retain(|slot| proposals.outcome[states[slot.idx()].proposal.idx()].is_none());
+        open_proposals.decided.iter().for_each(|slot| states[slot.idx()].stage_state.weight = seats.weights(None));
+        open_proposals.free.append(&mut open_proposals.decided);
     }
 }
 

@@ -5,7 +5,7 @@ use crate::reuse::Reuse;
 use crate::world::World;
 use crate::world::attention::readers::{Act, Marks, Readers};
 use crate::world::decisions::proposal_state::Slot;
-use crate::world::decisions::stage_state::Sitting;
+use crate::world::decisions::stage_state::StageState;
 use folkmoot_base::rules::route::Stage;
 use folkmoot_base::rules::{Asks, Count, Side, Verdict, turnout};
 use folkmoot_base::units::{ProposalId, Ratio, StageId};
@@ -65,15 +65,15 @@ impl World<'_> {
 
     /// How many of those entitled took part: voted or objected, or read where silence is an answer. Nobody where nobody is asked.
     pub(in crate::world) fn note_turnout(&mut self, stage: &Stage, slot: Slot) -> u32 {
-        let standing = &self.standings[slot.idx()];
-        let Some(body) = self.seats.row(standing.sitting.row).body.filter(|_| stage.mechanism.asks() != Asks::Nothing) else {
+        let state = &self.states[slot.idx()];
+        let Some(body) = self.seats.row(state.stage_state.row).body.filter(|_| stage.mechanism.asks() != Asks::Nothing) else {
             return 0;
         };
         let reading = match stage.mechanism.asks() {
             Asks::Objection => Marks::OBJECTED | Marks::READ,
             Asks::Ballot | Asks::Consent | Asks::Choice(_) | Asks::Nothing => Marks::OBJECTED,
         };
-        let Readers { marks, act, .. } = &standing.readers;
+        let Readers { marks, act, .. } = &state.readers;
         // Without a branch and without a check for overflow, so that many are counted at once.
         let took_part = |(act, marks): (&Act, &Marks)| {
             u32::from(marks.any(Marks::SEATED)) & (u32::from(*act != Act::None) | u32::from(marks.any(reading)))
@@ -81,19 +81,19 @@ impl World<'_> {
         let runs = self.seats.runs(body).iter().map(|run| run.parties());
         let part: u32 =
             runs.map(|range| act[range.clone()].iter().zip(&marks[range]).map(took_part).fold(0, u32::wrapping_add)).sum();
-        let part = part.min(standing.sitting.electorate.seats);
-        self.events.push(Event::TookPart(standing.proposal, part, standing.sitting.electorate.seats));
+        let part = part.min(state.stage_state.electorate.seats);
+        self.events.push(Event::TookPart(state.proposal, part, state.stage_state.electorate.seats));
         part
     }
 
     /// Notes what a stage came to. Ballots have a usual turnout, which quorums may follow: it takes in those that have ended.
     pub(in crate::world) fn note_closing(&mut self, stage: &Stage, slot: Slot) {
-        let proposal = self.standings[slot.idx()].proposal;
-        let Sitting { stage: id, row: seats, count, objections, electorate, .. } = *self.sitting(slot);
+        let proposal = self.states[slot.idx()].proposal;
+        let StageState { stage: id, row: seats, count, objections, electorate, .. } = *self.stage_state(slot);
         let locked = self.locks.is_locked(seats);
         let row = self.row_of_kind(proposal, id);
-        let verdict = || stage.mechanism.verdict(&self.facts(&self.standings[slot.idx()], &self.sitting(slot).groups));
-        let is_late = stage.lapses_after.is_some_and(|patience| self.now.since(self.sitting(slot).opened) >= patience);
+        let verdict = || stage.mechanism.verdict(&self.facts(&self.states[slot.idx()], &self.stage_state(slot).groups));
+        let is_late = stage.lapses_after.is_some_and(|patience| self.now.since(self.stage_state(slot).opened) >= patience);
         let expired = is_late && verdict() == Verdict::Open;
         let Participation { usual, closings } = &mut self.participation;
         closings.push(Closing { proposal, stage: id, count, objections, electorate, usual_turnout: usual[row], expired, locked });

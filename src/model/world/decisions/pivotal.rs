@@ -8,7 +8,7 @@
 use crate::event::Event;
 use crate::world::World;
 use crate::world::attention::readers::{Act, Marks, Readers};
-use crate::world::decisions::proposal_state::{Slot, Standing};
+use crate::world::decisions::proposal_state::{ProposalState, Slot};
 use crate::world::decisions::stage_state::NO_RUN;
 use folkmoot_base::rules::route::{self, Ending, Judge, Stage, Step};
 use folkmoot_base::rules::{Asks, Count, Facts, GroupFacts, Side};
@@ -27,18 +27,18 @@ struct Counterfactual {
 }
 
 impl Counterfactual {
-    fn start(&mut self, standing: &Standing) {
-        self.by_group = standing.sitting.by_group;
-        self.count = standing.sitting.count;
-        self.objections = standing.sitting.objections;
-        self.pending = standing.sitting.pending;
+    fn start(&mut self, state: &ProposalState) {
+        self.by_group = state.stage_state.by_group;
+        self.count = state.stage_state.count;
+        self.objections = state.stage_state.objections;
+        self.pending = state.stage_state.pending;
         self.groups.clear();
-        self.groups.extend_from_slice(&standing.sitting.groups);
+        self.groups.extend_from_slice(&state.stage_state.groups);
     }
 
     /// Without what a reader in this run of seats did.
-    fn drop(&mut self, standing: &Standing, p: usize, run: u32) {
-        self.take(standing.readers.act[p], standing.sitting.carries(p), run);
+    fn drop(&mut self, state: &ProposalState, p: usize, run: u32) {
+        self.take(state.readers.act[p], state.stage_state.carries(p), run);
     }
 
     /// Without that much of an act.
@@ -50,8 +50,8 @@ impl Counterfactual {
     }
 
     /// As if a reader in this run had done this instead, with all that it speaks for.
-    fn add(&mut self, standing: &Standing, p: usize, run: u32, act: Act) {
-        self.each_side(act, run, |side| *side = *side + standing.sitting.carries(p));
+    fn add(&mut self, state: &ProposalState, p: usize, run: u32, act: Act) {
+        self.each_side(act, run, |side| *side = *side + state.stage_state.carries(p));
     }
 
     /// The sums that an act goes into.
@@ -93,11 +93,11 @@ struct Conduct {
 
 impl Conduct {
     /// Of the readers in a range who are entitled, or were when they acted.
-    fn of(standing: &Standing, range: Range<usize>) -> Conduct {
-        let (first, weights) = (range.start, standing.sitting.weight.of(range.clone()));
-        match standing.sitting.mandates.is_empty() {
-            true => Conduct::count(&standing.readers, range, |p| Side { seats: 1, weight: weights[p - first] }),
-            false => Conduct::count(&standing.readers, range, |p| standing.sitting.carries(p)),
+    fn of(state: &ProposalState, range: Range<usize>) -> Conduct {
+        let (first, weights) = (range.start, state.stage_state.weight.of(range.clone()));
+        match state.stage_state.mandates.is_empty() {
+            true => Conduct::count(&state.readers, range, |p| Side { seats: 1, weight: weights[p - first] }),
+            false => Conduct::count(&state.readers, range, |p| state.stage_state.carries(p)),
         }
     }
 
@@ -155,7 +155,7 @@ impl Trials {
     /// Whether anybody may turn the stage, as far as the heaviest of each act tell.
     fn may_any_turn(
         &mut self,
-        standing: &Standing,
+        state: &ProposalState,
         conduct: &Conduct,
         acts: &[Act],
         mut trial: impl FnMut(usize) -> bool,
@@ -164,7 +164,7 @@ impl Trials {
             let heaviest = conduct.heaviest[*act as usize];
             heaviest.is_some_and(|(weight, p)| self.turns(*act, weight, || trial(p)))
         };
-        !standing.sitting.mandates.is_empty() || acts.iter().any(&mut turns)
+        !state.stage_state.mandates.is_empty() || acts.iter().any(&mut turns)
     }
 
     /// Whether somebody turns nothing, as follows from earlier trials.
@@ -243,13 +243,13 @@ impl World<'_> {
 
     /// Tells who was decisive in a stage that ends like this, then who could have been.
     pub(in crate::world) fn note_who_counted(&mut self, stage: &Stage, slot: Slot, ending: Ending) {
-        let standing = &self.standings[slot.idx()];
-        let Some(body) = self.seats.row(standing.sitting.row).body.filter(|_| !self.pivotal.is_off) else { return };
-        let at = standing.proposal.idx();
-        let route = &self.scenario.kinds[self.kind_of(standing.proposal).idx()].route;
+        let state = &self.states[slot.idx()];
+        let Some(body) = self.seats.row(state.stage_state.row).body.filter(|_| !self.pivotal.is_off) else { return };
+        let at = state.proposal.idx();
+        let route = &self.scenario.kinds[self.kind_of(state.proposal).idx()].route;
         let fate = |ending| {
             let (cost, revisions) = (self.proposals.cost[at], self.proposals.revisions[at]);
-            match route::advance(route, standing.sitting.stage, ending, cost, revisions) {
+            match route::advance(route, state.stage_state.stage, ending, cost, revisions) {
                 Step::Lapsed | Step::Withdrawn => Step::Rejected,
                 step => step,
             }
@@ -258,40 +258,40 @@ impl World<'_> {
             stage,
             ending,
             fates: Ending::ALL.map(fate),
-            longest: standing.sitting.latest.since(standing.sitting.opened),
-            facts: self.facts(standing, &[]),
+            longest: state.stage_state.latest.since(state.stage_state.opened),
+            facts: self.facts(state, &[]),
         };
         self.pivotal.conducts.clear();
-        let row = self.seats.row(standing.sitting.row);
-        self.pivotal.conducts.extend(self.seats.runs(body).iter().map(|run| Conduct::of(standing, run.up_to(row.seats))));
+        let row = self.seats.row(state.stage_state.row);
+        self.pivotal.conducts.extend(self.seats.runs(body).iter().map(|run| Conduct::of(state, run.up_to(row.seats))));
         self.note_decisive(&frame, slot);
         self.note_who_could_turn(&frame, slot, body);
     }
 
     /// Notes every party that some other act of its own would have turned the stage by.
     fn note_who_could_turn(&mut self, frame: &Frame, slot: Slot, body: BodyId) {
-        let World { standings, seats, parties, events, pivotal: Scratch { without, conducts, .. }, .. } = self;
-        let standing = &standings[slot.idx()];
-        let (row, readers) = (seats.row(standing.sitting.row), &standing.readers);
+        let World { states, seats, parties, events, pivotal: Scratch { without, conducts, .. }, .. } = self;
+        let state = &states[slot.idx()];
+        let (row, readers) = (seats.row(state.stage_state.row), &state.readers);
         let acts = acts(frame.stage);
         for ((idx, run), conduct) in (0..).zip(seats.runs(body)).zip(conducts) {
             let mut turns_by_another_act = |p: usize| {
                 acts.iter().filter(|act| **act != readers.act[p]).any(|act| {
-                    without.start(standing);
-                    without.drop(standing, p, idx);
-                    without.add(standing, p, idx, *act);
+                    without.start(state);
+                    without.drop(state, p, idx);
+                    without.add(state, p, idx, *act);
                     frame.differs(without)
                 })
             };
             let mut trials = Trials::NOTHING;
-            if !trials.may_any_turn(standing, conduct, &Act::ALL, &mut turns_by_another_act) {
+            if !trials.may_any_turn(state, conduct, &Act::ALL, &mut turns_by_another_act) {
                 continue;
             }
             for p in run.up_to(row.seats) {
-                let (act, weight) = (readers.act[p], standing.sitting.carries(p).weight);
-                let may = || parties.active[p] && readers.marks[p].any(Marks::SEATED) && !standing.sitting.is_spoken_for(p);
+                let (act, weight) = (readers.act[p], state.stage_state.carries(p).weight);
+                let may = || parties.active[p] && readers.marks[p].any(Marks::SEATED) && !state.stage_state.is_spoken_for(p);
                 if !trials.is_hopeless(act, weight) && may() && trials.turns(act, weight, || turns_by_another_act(p)) {
-                    events.push(Event::CouldTurn(PartyId::at(p), standing.proposal));
+                    events.push(Event::CouldTurn(PartyId::at(p), state.proposal));
                 }
             }
         }
@@ -300,26 +300,26 @@ impl World<'_> {
     /// Tells for whom the stage would have led elsewhere if they had not acted: each member, each group, the adversary's
     /// insiders.
     fn note_decisive(&mut self, frame: &Frame, slot: Slot) {
-        let World { standings, parties, events, proposals, pivotal: Scratch { without, conducts, .. }, .. } = self;
-        let standing = &standings[slot.idx()];
-        let (proposal, readers) = (standing.proposal, &standing.readers);
-        for (group, run) in (0..).map(GroupId).zip(&standing.sitting.run_of).filter(|(_, run)| **run != NO_RUN) {
+        let World { states, parties, events, proposals, pivotal: Scratch { without, conducts, .. }, .. } = self;
+        let state = &states[slot.idx()];
+        let (proposal, readers) = (state.proposal, &state.readers);
+        for (group, run) in (0..).map(GroupId).zip(&state.stage_state.run_of).filter(|(_, run)| **run != NO_RUN) {
             let conduct = &conducts[*run as usize];
             if !conduct.acted() {
                 continue;
             }
-            without.start(standing);
+            without.start(state);
             Act::ALL.iter().for_each(|act| without.take(*act, conduct.sums[*act as usize], *run));
             let mut together = frame.differs(without).then_some(Event::GroupDecisive(group, proposal));
             let mut turns = |p: usize| {
-                without.start(standing);
-                without.drop(standing, p, *run);
+                without.start(state);
+                without.drop(state, p, *run);
                 frame.differs(without)
             };
             let mut trials = Trials::NOTHING;
-            if trials.may_any_turn(standing, conduct, &Act::ALL[1..], &mut turns) {
+            if trials.may_any_turn(state, conduct, &Act::ALL[1..], &mut turns) {
                 for p in self.scenario.groups[group.idx()].parties().filter(|p| readers.act[*p] != Act::None) {
-                    if trials.turns(readers.act[p], standing.sitting.carries(p).weight, || turns(p)) {
+                    if trials.turns(readers.act[p], state.stage_state.carries(p).weight, || turns(p)) {
                         events.push(Event::Decisive(PartyId::at(p), proposal));
                     }
                     events.extend(together.take());
@@ -329,9 +329,9 @@ impl World<'_> {
         }
         let was_bought = |p: &usize| parties.bought[*p] && readers.act[*p] != Act::None;
         if self.scenario.organisation.adversary.is_some() && (0..readers.act.len()).any(|p| was_bought(&p)) {
-            without.start(standing);
+            without.start(state);
             for p in (0..readers.act.len()).filter(was_bought) {
-                without.drop(standing, p, standing.sitting.run_of[parties.group[p].idx()]);
+                without.drop(state, p, state.stage_state.run_of[parties.group[p].idx()]);
             }
             if frame.differs(without) {
                 proposals.adversary_decisive[proposal.idx()] = true;
@@ -351,16 +351,16 @@ mod tests {
     #[test]
     fn whoever_speaks_for_others_takes_their_votes_along() {
         let scenario = Scenario::load("../../scenarios/partnership.toml").expect("a shipped scenario");
-        let mut standing = Standing::new(ProposalId(0), &scenario);
+        let mut state = ProposalState::new(ProposalId(0), &scenario);
         let ten = Side { seats: 10, weight: Weight(10) };
-        standing.sitting.mandates = vec![Mandate { side: ten, spoken_for: false }; 2];
-        standing.readers.act[0] = Act::Yes;
-        standing.sitting.count.yes = Side { seats: 19, weight: Weight(19) };
-        standing.sitting.count.no = Side { seats: 7, weight: Weight(7) };
+        state.stage_state.mandates = vec![Mandate { side: ten, spoken_for: false }; 2];
+        state.readers.act[0] = Act::Yes;
+        state.stage_state.count.yes = Side { seats: 19, weight: Weight(19) };
+        state.stage_state.count.no = Side { seats: 7, weight: Weight(7) };
         let mut without = Counterfactual::default();
-        without.start(&standing);
-        without.drop(&standing, 0, 0);
-        without.add(&standing, 0, 0, Act::No);
+        without.start(&state);
+        without.drop(&state, 0, 0);
+        without.add(&state, 0, 0, Act::No);
         assert_eq!([without.count.yes.weight, without.count.no.weight], [Weight(9), Weight(17)]);
     }
 }

@@ -2,7 +2,7 @@
 
 use crate::scenario::Scenario;
 use crate::world::attention::readers::{Marks, Readers};
-use crate::world::decisions::stage_state::Sitting;
+use crate::world::decisions::stage_state::StageState;
 use folkmoot_base::units::{BodyId, PartyId, ProposalId};
 use std::sync::Arc;
 
@@ -19,10 +19,10 @@ impl Slot {
 
 /// An open proposal.
 #[derive(Clone, Debug)]
-pub(in crate::world) struct Standing {
+pub(in crate::world) struct ProposalState {
     pub proposal: ProposalId,
     /// The stage that is open, or the last that was.
-    pub sitting: Sitting,
+    pub stage_state: StageState,
     /// Appeals so far in this stage: each is a sitting of its own.
     pub round: u8,
     /// Whether its proposer has been caught since anybody looked.
@@ -34,25 +34,25 @@ pub(in crate::world) struct Standing {
     pub readers: Readers,
 }
 
-impl Standing {
+impl ProposalState {
     /// A proposal before its first stage.
-    pub fn new(proposal: ProposalId, scenario: &Scenario) -> Standing {
-        Standing::of(proposal, Sitting::new(scenario.groups.len()), Readers::new(scenario))
+    pub fn new(proposal: ProposalId, scenario: &Scenario) -> ProposalState {
+        ProposalState::of(proposal, StageState::new(scenario.groups.len()), Readers::new(scenario))
     }
 
     /// Another proposal takes the place of one that is decided.
     pub fn restart(&mut self, proposal: ProposalId) {
-        let weight = Arc::clone(&self.sitting.weight);
-        *self = Standing::of(proposal, self.sitting.emptied(weight), self.readers.restarted());
+        let weight = Arc::clone(&self.stage_state.weight);
+        *self = ProposalState::of(proposal, self.stage_state.emptied(weight), self.readers.restarted());
     }
 
-    fn of(proposal: ProposalId, sitting: Sitting, readers: Readers) -> Standing {
-        Standing { proposal, sitting, round: 0, doubted: false, salience: 1.0, audience: None, readers }
+    fn of(proposal: ProposalId, stage_state: StageState, readers: Readers) -> ProposalState {
+        ProposalState { proposal, stage_state, round: 0, doubted: false, salience: 1.0, audience: None, readers }
     }
 
     /// A seat that has not spoken yet is no longer waited for; `false` if it had no say any more.
     pub fn give_up(&mut self, p: usize, run: u32) -> bool {
-        let Standing { readers, sitting: Sitting { electorate, groups, weight, .. }, .. } = self;
+        let ProposalState { readers, stage_state: StageState { electorate, groups, weight, .. }, .. } = self;
         if !readers.marks[p].take(Marks::MAY_ACT) {
             return false;
         }

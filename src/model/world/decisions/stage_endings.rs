@@ -5,8 +5,8 @@
 use crate::event::{Event, Outcome};
 use crate::world::World;
 use crate::world::attention::readers::Act;
-use crate::world::decisions::proposal_state::{Slot, Standing};
-use crate::world::decisions::stage_state::{Sitting, end_of};
+use crate::world::decisions::proposal_state::{ProposalState, Slot};
+use crate::world::decisions::stage_state::{StageState, end_of};
 use folkmoot_base::rules::route::{self, Ending, Stage, Step};
 use folkmoot_base::rules::{Asks, Facts, GroupFacts, Mechanism, Memory, Setting};
 use folkmoot_base::units::{ProposalId, SourceId, StageId, Tick, Ticks};
@@ -16,18 +16,18 @@ const CONCESSION: f64 = 0.5;
 
 impl<'s> World<'s> {
     /// The morning: stages whose clock has run out are judged, stages that are due open, until nothing is left to do.
-    pub(crate) fn ring(&mut self) {
+    pub(crate) fn advance_stage_clocks(&mut self) {
         loop {
             let opened = self.open_due();
             self.close_rounds();
             let mut ended = false;
-            for at in 0..self.docket.open().len() {
-                let slot = self.docket.open()[at];
-                let sitting = self.sitting(slot);
-                if sitting.live && sitting.closes <= self.now {
+            for at in 0..self.open_proposals.open().len() {
+                let slot = self.open_proposals.open()[at];
+                let stage_state = self.stage_state(slot);
+                if stage_state.live && stage_state.closes <= self.now {
                     self.shut(slot);
                     self.judge(slot, self.now);
-                    ended |= !self.sitting(slot).live;
+                    ended |= !self.stage_state(slot).live;
                 }
             }
             if !opened && !ended {
@@ -40,10 +40,10 @@ impl<'s> World<'s> {
     pub(crate) fn judge_touched(&mut self) {
         self.let_pass();
         self.close_hearings();
-        for at in 0..self.docket.open().len() {
-            let slot = self.docket.open()[at];
-            let sitting = &mut self.standings[slot.idx()].sitting;
-            if sitting.live && std::mem::take(&mut sitting.touched) {
+        for at in 0..self.open_proposals.open().len() {
+            let slot = self.open_proposals.open()[at];
+            let stage_state = &mut self.states[slot.idx()].stage_state;
+            if stage_state.live && std::mem::take(&mut stage_state.touched) {
                 let Stage { mechanism, lapses_after, .. } = self.stage(slot);
                 if let Mechanism::Dispute(rule) = mechanism {
                     self.answer((rule, *lapses_after), slot);
@@ -55,18 +55,18 @@ impl<'s> World<'s> {
 
     /// The stage of the route that a standing is in.
     pub(in crate::world) fn stage(&self, slot: Slot) -> &'s Stage {
-        let Standing { proposal, sitting: Sitting { stage, .. }, .. } = self.standings[slot.idx()];
+        let ProposalState { proposal, stage_state: StageState { stage, .. }, .. } = self.states[slot.idx()];
         &self.scenario.kinds[self.kind_of(proposal).idx()].route[stage.idx()]
     }
 
     /// The stage that is open for a proposal, or the last that was.
-    pub(in crate::world) fn sitting(&self, slot: Slot) -> &Sitting {
-        &self.standings[slot.idx()].sitting
+    pub(in crate::world) fn stage_state(&self, slot: Slot) -> &StageState {
+        &self.states[slot.idx()].stage_state
     }
 
     /// The clock has run out: nobody reads for this stage any more. The closing moment does not count.
     fn shut(&mut self, slot: Slot) {
-        if self.sitting(slot).stopped < Tick::NEVER || self.stage(slot).mechanism.clock().is_none() {
+        if self.stage_state(slot).stopped < Tick::NEVER || self.stage(slot).mechanism.clock().is_none() {
             return;
         }
         // A window of no length closes on the morning it opened: whoever was asked then is not asked twice by the next stage.
@@ -76,12 +76,12 @@ impl<'s> World<'s> {
 
     /// Takes a proposal off all desks and agendas; what readers have done so far is kept.
     pub(in crate::world) fn close_books(&mut self, slot: Slot, morning: Tick) {
-        if self.sitting(slot).stopped < Tick::NEVER {
+        if self.stage_state(slot).stopped < Tick::NEVER {
             return;
         }
         self.stop_reading(slot, morning);
-        if let Some(body) = self.seats.row(self.sitting(slot).row).body {
-            self.hall.take_off_agenda(body, slot);
+        if let Some(body) = self.seats.row(self.stage_state(slot).row).body {
+            self.agendas.take_off_agenda(body, slot);
         }
     }
 
@@ -94,8 +94,8 @@ impl<'s> World<'s> {
         if stage.mechanism.counts_groups() {
             self.count_by_group(slot);
         }
-        let standing = &self.standings[slot.idx()];
-        let mut facts = self.facts(standing, &standing.sitting.groups);
+        let state = &self.states[slot.idx()];
+        let mut facts = self.facts(state, &state.stage_state.groups);
         if let Some(memory) = stage.mechanism.remember(&facts) {
             facts.memory = memory;
         }
@@ -107,70 +107,71 @@ impl<'s> World<'s> {
     }
 
     /// What the rule may know of an open stage.
-    pub(in crate::world) fn facts<'g>(&self, standing: &Standing, groups: &'g [GroupFacts]) -> Facts<'g> {
-        let sitting = &standing.sitting;
-        let (at, row) = (standing.proposal.idx(), self.row_of_kind(standing.proposal, sitting.stage));
+    pub(in crate::world) fn facts<'g>(&self, state: &ProposalState, groups: &'g [GroupFacts]) -> Facts<'g> {
+        let stage_state = &state.stage_state;
+        let (at, row) = (state.proposal.idx(), self.row_of_kind(state.proposal, stage_state.stage));
         Facts {
-            elapsed: self.now.since(sitting.opened),
-            electorate: sitting.electorate,
-            count: sitting.count,
-            own_ballots: sitting.own_ballots,
-            objections: sitting.objections,
-            pending: sitting.pending,
+            elapsed: self.now.since(stage_state.opened),
+            electorate: stage_state.electorate,
+            count: stage_state.count,
+            own_ballots: stage_state.own_ballots,
+            objections: stage_state.objections,
+            pending: stage_state.pending,
             groups,
-            tabled: sitting.tabled,
+            tabled: stage_state.tabled,
             usual_turnout: self.participation.usual(row),
-            memory: sitting.memory,
+            memory: stage_state.memory,
             setting: Setting {
                 held: self.is_held(self.proposals.submitted[at]),
-                still: Some(self.seats.row(sitting.row).electorate),
-                in_force: self.hats.approval(row),
+                still: Some(self.seats.row(stage_state.row).electorate),
+                in_force: self.incumbents.approval(row),
                 asked: self.proposals.cost[at],
                 pool: self.treasury.free(),
-                chosen: sitting.chosen,
-                claim: sitting.claim,
+                chosen: stage_state.chosen,
+                claim: stage_state.claim,
             },
         }
     }
 
     /// Keeps what the rule noted, and moves the end of the stage where that moves it.
     fn keep_in_mind(&mut self, stage: &Stage, slot: Slot, memory: Memory) {
-        let sitting = &mut self.standings[slot.idx()].sitting;
-        if sitting.memory == memory {
+        let stage_state = &mut self.states[slot.idx()].stage_state;
+        if stage_state.memory == memory {
             return;
         }
-        sitting.memory = memory;
-        sitting.closes = end_of(sitting.opened, stage.mechanism.wakes_after(memory), stage.lapses_after);
-        sitting.only_no_from = stage.mechanism.takes_only_no_from(memory).map_or(Tick::NEVER, |from| sitting.opened + from);
+        stage_state.memory = memory;
+        stage_state.closes = end_of(stage_state.opened, stage.mechanism.wakes_after(memory), stage.lapses_after);
+        stage_state.only_no_from =
+            stage.mechanism.takes_only_no_from(memory).map_or(Tick::NEVER, |from| stage_state.opened + from);
     }
 
     fn end_stage(&mut self, slot: Slot, ending: Ending, next: Tick) {
         self.close_books(slot, next);
-        self.court.dismiss(slot);
+        self.objections.dismiss(slot);
         // Bonds of objections that nobody ruled on are paid back.
         self.release_bonds(slot, None, true);
         let stage = self.stage(slot);
         self.note_who_counted(stage, slot, ending);
         let part = self.note_turnout(stage, slot);
-        self.standings[slot.idx()].sitting.took_part = part;
-        let proposal = self.standings[slot.idx()].proposal;
-        let Sitting { stage: stage_id, row: row_idx, .. } = *self.sitting(slot);
+        self.states[slot.idx()].stage_state.took_part = part;
+        let proposal = self.states[slot.idx()].proposal;
+        let StageState { stage: stage_id, row: row_idx, .. } = *self.stage_state(slot);
         self.note_closing(stage, slot);
-        if ending == Ending::Pass && self.sitting(slot).for_hat {
+        if ending == Ending::Pass && self.stage_state(slot).for_hat {
             self.lift(slot);
         }
         let appeal = match &stage.mechanism {
             Mechanism::Jury(rule) if self.close_round(rule, slot, ending) => Some(rule.appeal_takes),
             _ => None,
         };
-        let standing = &mut self.standings[slot.idx()];
-        standing.sitting.live = false;
-        standing.readers.act.fill(Act::None);
+        let state = &mut self.states[slot.idx()];
+        state.stage_state.live = false;
+        state.readers.act.fill(Act::None);
         self.events.push(Event::StageEnded(proposal, stage_id, ending));
         let at = proposal.idx();
         let source = &self.scenario.sources[self.proposals.source[at].idx()];
         let is_asked = stage.mechanism.asks() != Asks::Nothing;
-        if let Some(body) = self.standings[slot.idx()].audience.filter(|_| is_asked && ending == Ending::Pass) {
+        if let Some(body) = self.states[slot.idx()].audience.filter(|_| is_asked && ending == Ending::Pass) {
             self.note_passage(slot, body, stage.at_meeting);
         }
         let is_own = !is_asked || self.seats.row(row_idx).body.is_none_or(|body| body == source.body);
@@ -188,7 +189,7 @@ impl<'s> World<'s> {
 
     /// Where the proposal goes from the stage that has ended.
     fn go_on(&mut self, slot: Slot, (stage_id, ending): (StageId, Ending), next: Tick) {
-        let proposal = self.standings[slot.idx()].proposal;
+        let proposal = self.states[slot.idx()].proposal;
         let at = proposal.idx();
         let source = &self.scenario.sources[self.proposals.source[at].idx()];
         let route = &self.scenario.kinds[source.kind.idx()].route;
@@ -209,11 +210,11 @@ impl<'s> World<'s> {
                 self.proposals.revisions[at] += 1;
                 self.proposals.step[at].iter_mut().for_each(|axis| *axis *= CONCESSION);
                 self.proposals.pull[at] *= CONCESSION;
-                self.climate.forget_objections(proposal);
+                self.sentiment.forget_objections(proposal);
                 self.events.push(Event::Revised(proposal));
                 self.queues.join(proposal, stage, next + takes);
             }
-            Step::Passed => self.docket.accept(proposal),
+            Step::Passed => self.open_proposals.accept(proposal),
             Step::Rejected => self.decide(proposal, Outcome::Rejected),
             Step::Lapsed => self.decide(proposal, Outcome::Lapsed),
             Step::Withdrawn => self.decide(proposal, Outcome::Withdrawn),

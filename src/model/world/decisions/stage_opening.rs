@@ -4,7 +4,7 @@ use crate::event::Event;
 use crate::scenario::has_deadline;
 use crate::world::World;
 use crate::world::attention::readers::{Act, Marks, Readers};
-use crate::world::decisions::proposal_state::{Slot, Standing};
+use crate::world::decisions::proposal_state::{ProposalState, Slot};
 use crate::world::money::stakes::On;
 use folkmoot_base::rules::route::Stage;
 use folkmoot_base::rules::{Asks, Mechanism};
@@ -16,10 +16,10 @@ impl World<'_> {
         let slot = self.proposals.slot[proposal.idx()];
         let row_idx = self.seats.row_of(self.proposals.source[proposal.idx()], stage_id);
         let stage = &self.scenario.kinds[self.kind_of(proposal).idx()].route[stage_id.idx()];
-        self.standings[slot.idx()].sitting.open((stage_id, stage), &self.seats, row_idx, self.now);
+        self.states[slot.idx()].stage_state.open((stage_id, stage), &self.seats, row_idx, self.now);
         self.events.push(Event::StageOpened(proposal, stage_id));
         if stage.mechanism.asks() != Asks::Nothing {
-            self.standings[slot.idx()].audience = self.seats.row(row_idx).body;
+            self.states[slot.idx()].audience = self.seats.row(row_idx).body;
             self.invite(slot, stage);
         } else {
             self.keep_watch(slot);
@@ -27,7 +27,7 @@ impl World<'_> {
         if let Mechanism::Dispute(rule) = &stage.mechanism {
             // The proposer claims that it should pass.
             let made = self.stake(slot, self.proposals.proposer[proposal.idx()], rule.bond, On::Claim);
-            self.standings[slot.idx()].sitting.claim.is_missing = !made;
+            self.states[slot.idx()].stage_state.claim.is_missing = !made;
         } else if let Mechanism::Jury(rule) = &stage.mechanism {
             self.open_case(rule, slot);
         }
@@ -35,19 +35,19 @@ impl World<'_> {
 
     /// Everybody entitled may act; those who have not read the proposal find it on their desk.
     fn invite(&mut self, slot: Slot, stage: &Stage) {
-        let row_idx = self.sitting(slot).row;
+        let row_idx = self.stage_state(slot).row;
         let body = self.seats.row(row_idx).body.expect("a stage that asks has a body");
         let rules = &self.scenario.bodies[body.idx()];
-        let drawn = self.scenario.panel(stage, self.standings[slot.idx()].round);
+        let drawn = self.scenario.panel(stage, self.states[slot.idx()].round);
         if let Some(seats) = drawn {
             self.draw_panel(slot, stage, seats);
         }
         for idx in 0..self.seats.runs(body).len() {
-            let World { seats, standings, parties, .. } = self;
+            let World { seats, states, parties, .. } = self;
             let (row, run) = (seats.row(row_idx), &seats.runs(body)[idx]);
             let range = run.up_to(row.seats);
-            let Standing { readers: Readers { marks, act, .. }, sitting, .. } = &mut standings[slot.idx()];
-            sitting.run_of[run.group] = u32::try_from(idx).expect("runs are fewer than seats");
+            let ProposalState { readers: Readers { marks, act, .. }, stage_state, .. } = &mut states[slot.idx()];
+            stage_state.run_of[run.group] = u32::try_from(idx).expect("runs are fewer than seats");
             act[range.clone()].fill(Act::None);
             marks[range.end..run.parties().end].iter_mut().for_each(|marks| marks.clear(Marks::SEATED));
             let members = marks[range.clone()].iter_mut().zip(&parties.active[range.clone()]);
@@ -56,10 +56,10 @@ impl World<'_> {
             if drawn.is_some() || rules.elected.is_some() {
                 self.keep_chosen(slot, drawn.is_some(), (body, idx), range.clone());
             }
-            let standing = &mut self.standings[slot.idx()];
-            let proposer = self.proposals.proposer[standing.proposal.idx()].idx();
+            let state = &mut self.states[slot.idx()];
+            let proposer = self.proposals.proposer[state.proposal.idx()].idx();
             if stage.recuses_proposer && range.contains(&proposer) {
-                standing.give_up(proposer, standing.sitting.run_of[group]);
+                state.give_up(proposer, state.stage_state.run_of[group]);
             }
             if let Some(turnout) = self.scenario.groups[group].turnout.filter(|_| has_deadline(stage)) {
                 self.expect_turnout(slot, group, range, turnout);
@@ -68,21 +68,21 @@ impl World<'_> {
             }
         }
         if stage.at_meeting {
-            self.hall.put_on_agenda(body, slot);
+            self.agendas.put_on_agenda(body, slot);
         }
     }
 
     /// Only time decides. Those who may protest go on reading, or else those who decided before, if people react to what they learn.
     fn keep_watch(&mut self, slot: Slot) {
         let law = &self.scenario.organisation.vigilance;
-        let standing = &mut self.standings[slot.idx()];
-        standing.audience = self.scenario.organisation.protest.map(|protest| protest.body).or(standing.audience);
-        let Some(body) = standing.audience.filter(|_| law.reaction.0 > 0.0 || law.candour.num > 0) else { return };
+        let state = &mut self.states[slot.idx()];
+        state.audience = self.scenario.organisation.protest.map(|protest| protest.body).or(state.audience);
+        let Some(body) = state.audience.filter(|_| law.reaction.0 > 0.0 || law.candour.num > 0) else { return };
         for idx in 0..self.seats.runs(body).len() {
-            let World { seats, standings, parties, .. } = self;
+            let World { seats, states, parties, .. } = self;
             let run = &seats.runs(body)[idx];
             let (group, range) = (run.group, run.parties());
-            let members = standings[slot.idx()].readers.marks[range.clone()].iter_mut().zip(&parties.active[range.clone()]);
+            let members = states[slot.idx()].readers.marks[range.clone()].iter_mut().zip(&parties.active[range.clone()]);
             members.for_each(|(marks, active)| marks.seat(*active));
             self.lay_before(slot, group, range);
         }

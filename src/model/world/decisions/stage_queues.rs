@@ -95,11 +95,9 @@ impl World<'_> {
     /// Proposals of the same kind in the same stage.
     fn n_in_stage(&self, proposal: ProposalId, stage: StageId) -> usize {
         let kind = self.kind_of(proposal);
-        let there = self.docket.open().iter().map(|slot| &self.standings[slot.idx()]);
+        let there = self.open_proposals.open().iter().map(|slot| &self.states[slot.idx()]);
         there
-            .filter(|standing| {
-                standing.sitting.live && standing.sitting.stage == stage && self.kind_of(standing.proposal) == kind
-            })
+            .filter(|state| state.stage_state.live && state.stage_state.stage == stage && self.kind_of(state.proposal) == kind)
             .count()
     }
 }

@@ -1,7 +1,7 @@
 //! A sitting: one stage of one proposal, from the morning on which it opens.
 //!
 //! It is made whole then, and has nothing of the stage before but the room of its lists. What must outlast a stage does not belong
-//! here, but in [`crate::world::decisions::proposal_state::Standing`].
+//! here, but in [`crate::world::decisions::proposal_state::ProposalState`].
 
 use crate::reuse::{Reuse, refilled, with_defaults};
 use crate::world::Seats;
@@ -19,7 +19,7 @@ pub(in crate::world) const NO_RUN: u32 = u32::MAX;
 
 /// One stage of one proposal.
 #[derive(Clone, Debug)]
-pub(in crate::world) struct Sitting {
+pub(in crate::world) struct StageState {
     pub stage: StageId,
     /// Its row of [`Seats`].
     pub row: usize,
@@ -79,17 +79,17 @@ pub(in crate::world) struct Mandate {
     pub spoken_for: bool,
 }
 
-impl Sitting {
+impl StageState {
     /// Before the first stage.
-    pub fn new(n_groups: usize) -> Sitting {
-        Sitting::blank(Arc::default(), vec![NO_RUN; n_groups])
+    pub fn new(n_groups: usize) -> StageState {
+        StageState::blank(Arc::default(), vec![NO_RUN; n_groups])
     }
 
     /// A stage opens this morning, in the room of the last.
     pub fn open(&mut self, (id, stage): (StageId, &Stage), seats: &Seats, row: usize, now: Tick) {
         let Stage { mechanism, lapses_after, .. } = stage;
         let round_ends = mechanism.ends(now);
-        *self = Sitting {
+        *self = StageState {
             stage: id,
             row,
             live: true,
@@ -109,19 +109,19 @@ impl Sitting {
     }
 
     /// One that has not opened, in the room of this.
-    pub fn emptied(&mut self, weight: Arc<WeightTable>) -> Sitting {
-        Sitting {
+    pub fn emptied(&mut self, weight: Arc<WeightTable>) -> StageState {
+        StageState {
             ballots: self.ballots.emptied(),
             groups: self.groups.emptied(),
             mandates: self.mandates.emptied(),
             expected: self.expected.emptied(),
-            ..Sitting::blank(weight, refilled(&mut self.run_of, NO_RUN))
+            ..StageState::blank(weight, refilled(&mut self.run_of, NO_RUN))
         }
     }
 
     /// Not `Default`, which would allocate for the weights whenever a stage opens.
-    fn blank(weight: Arc<WeightTable>, run_of: Vec<u32>) -> Sitting {
-        with_defaults!(Sitting {
+    fn blank(weight: Arc<WeightTable>, run_of: Vec<u32>) -> StageState {
+        with_defaults!(StageState {
             stage: StageId(0), closes: Tick::NEVER, latest: Tick::NEVER, only_no_from: Tick::NEVER, weight, run_of;
             row, live, opened, stopped, touched, tabled, for_hat, by_group, takes_vetoes, chosen, ballots, claim, memory, accusers, took_part,
             electorate, count, own_ballots, objections, pending, groups, mandates, expected

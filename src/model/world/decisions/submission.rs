@@ -5,8 +5,8 @@
 use crate::event::Event;
 use crate::scenario::{MOST_MONEY, Scenario, Source};
 use crate::world::World;
-use crate::world::attention::reading::Minds;
-use crate::world::attention::vigilance::Welcome;
+use crate::world::attention::reading::JudgementContext;
+use crate::world::attention::vigilance::InitialScrutiny;
 use crate::world::decisions::proposal_state::Slot;
 use folkmoot_base::dice::{Dice, Key, Lineage, Purpose, Stream, axes};
 use folkmoot_base::math;
@@ -132,7 +132,7 @@ impl World<'_> {
     /// `None` when nobody is left to have it.
     fn draw_idea(&mut self, id: SourceId, number: u32) -> Option<Idea> {
         let scenario = self.scenario;
-        let World { seats, parties, teams, ideals, compass, arrivals, plot, .. } = self;
+        let World { seats, parties, teams, ideals, position, arrivals, plot, .. } = self;
         let source = &scenario.sources[id.idx()];
         let mut draw = |purpose| arrivals[id.idx()].dice.draw(purpose, number);
         let cost = Money((source.cost.drawn(|| draw(Purpose::Cost)).clamp(0.0, MOST_MONEY) * Money::MAJOR as f64) as u64);
@@ -154,7 +154,7 @@ impl World<'_> {
                 sd if sd > 0.0 => sd * math::normal_quantile(draw(axes::STEP[axis])),
                 _ => 0.0,
             };
-            step[axis] = pull * (target[axis] - compass.course()[axis]) + reach * noise;
+            step[axis] = pull * (target[axis] - position.course()[axis]) + reach * noise;
         }
         Some(Idea {
             source: id,
@@ -187,12 +187,12 @@ impl World<'_> {
         let scenario = self.scenario;
         let proposal = ProposalId::at(self.proposals.count());
         let source = &scenario.sources[idea.source.idx()];
-        let course_worth = self.compass.worth_of(&idea.step);
+        let course_worth = self.position.worth_of(&idea.step);
         // A hollow package delivers what the rest of its money pays for. It is harmful whatever that is, by as much as it loses.
         let hollow = if diverted > Money(0) { diverted.major() / idea.cost.major() } else { 0.0 };
         let (merit, loss) = (idea.merit * (1.0 - hollow), scenario.value.diversion_loss.0 * hollow);
         let worth = if diverted > Money(0) { -loss.max(f64::MIN_POSITIVE) } else { merit + course_worth };
-        let Welcome { stakes, need, doubt } = self.welcome(source, idea.cost, idea.proposer);
+        let InitialScrutiny { stakes, need, doubt } = self.welcome(source, idea.cost, idea.proposer);
         let obstructed = self.obstructs(idea.proposer);
 
         let table = &mut self.proposals;
@@ -212,7 +212,7 @@ impl World<'_> {
         table.risk.push(idea.risk);
         table.step.push(idea.step);
         table.pull.push(idea.pull);
-        table.origin.push(*self.compass.course());
+        table.origin.push(*self.position.course());
         table.worth.push(worth);
         table.submitted.push(self.now);
         table.delivered.push(0.0);
@@ -239,7 +239,7 @@ impl World<'_> {
 
     /// Whoever brings a proposal forward knows it, and so do the adversary's insiders if they are to support or oppose it.
     fn tell_its_own(&mut self, slot: Slot) {
-        let at = self.standings[slot.idx()].proposal.idx();
+        let at = self.states[slot.idx()].proposal.idx();
         self.brief(slot, self.proposals.proposer[at]);
         if self.proposals.adversary[at] || self.proposals.obstructed[at] {
             for p in 0..self.parties.bought.len() {
@@ -252,7 +252,7 @@ impl World<'_> {
 
     /// A party knows a proposal that is new without having to read it.
     pub(in crate::world) fn brief(&mut self, slot: Slot, party: PartyId) {
-        let World { scenario, standings, dice, parties, proposals, .. } = self;
-        Minds { scenario, dice, parties, proposals }.read(&mut standings[slot.idx()], party);
+        let World { scenario, states, dice, parties, proposals, .. } = self;
+        JudgementContext { scenario, dice, parties, proposals }.read(&mut states[slot.idx()], party);
     }
 }

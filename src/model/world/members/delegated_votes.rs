@@ -58,10 +58,10 @@ fn draw(delegates: &mut Vec<Option<PartyId>>, group: &Group, trust: Option<(f64,
 impl World<'_> {
     /// Counts again where somebody who was spoken for may have left.
     pub(in crate::world) fn recount(&mut self) {
-        for at in 0..self.docket.open().len() {
-            let slot = self.docket.open()[at];
-            let sitting = self.sitting(slot);
-            if !sitting.live || sitting.mandates.is_empty() {
+        for at in 0..self.open_proposals.open().len() {
+            let slot = self.open_proposals.open()[at];
+            let stage_state = self.stage_state(slot);
+            if !stage_state.live || stage_state.mandates.is_empty() {
                 continue;
             }
             if let Some(rule) = self.stage(slot).mechanism.delegation() {
@@ -72,16 +72,16 @@ impl World<'_> {
 
     /// Counts the ballots of each group by themselves.
     pub(in crate::world) fn count_by_group(&mut self, slot: Slot) {
-        let World { standings, seats, .. } = self;
-        let standing = &mut standings[slot.idx()];
-        let Some(body) = seats.row(standing.sitting.row).body else { return };
-        let readers = &standing.readers;
-        for (run, group) in seats.runs(body).iter().zip(&mut standing.sitting.groups) {
+        let World { states, seats, .. } = self;
+        let state = &mut states[slot.idx()];
+        let Some(body) = seats.row(state.stage_state.row).body else { return };
+        let readers = &state.readers;
+        for (run, group) in seats.runs(body).iter().zip(&mut state.stage_state.groups) {
             (group.approvals, group.refusals) = (Side::default(), Side::default());
             for p in run.parties() {
                 match readers.act[p] {
-                    Act::Yes => group.approvals.add(standing.sitting.weight[p]),
-                    Act::No | Act::Veto | Act::Abstain => group.refusals.add(standing.sitting.weight[p]),
+                    Act::Yes => group.approvals.add(state.stage_state.weight[p]),
+                    Act::No | Act::Veto | Act::Abstain => group.refusals.add(state.stage_state.weight[p]),
                     Act::None | Act::Judged | Act::Stands => {}
                 }
             }
@@ -90,15 +90,15 @@ impl World<'_> {
 
     /// Counts the ballots of a stage anew, each with what it carries for those who are silent.
     pub(in crate::world) fn count_with_delegates(&mut self, rule: Passing, slot: Slot) {
-        let kind = self.kind_of(self.standings[slot.idx()].proposal);
-        let World { standings, seats, delegates, .. } = self;
-        let standing = &mut standings[slot.idx()];
-        let Some(body) = seats.row(standing.sitting.row).body else { return };
+        let kind = self.kind_of(self.states[slot.idx()].proposal);
+        let World { states, seats, delegates, .. } = self;
+        let state = &mut states[slot.idx()];
+        let Some(body) = seats.row(state.stage_state.row).body else { return };
         let delegates = &delegates.by_kind[kind.idx()];
-        let mut mandates = std::mem::take(&mut standing.sitting.mandates);
+        let mut mandates = std::mem::take(&mut state.stage_state.mandates);
         mandates.clear();
-        mandates.resize(standing.readers.act.len(), Mandate::default());
-        let readers = &standing.readers;
+        mandates.resize(state.readers.act.len(), Mandate::default());
+        let readers = &state.readers;
         let sits = |p: usize| readers.marks[p].any(Marks::SEATED);
         let votes = |p: usize| sits(p) && readers.act[p].is_ballot();
         // Whoever sat when the stage opened is counted, whatever an election has changed since.
@@ -110,14 +110,14 @@ impl World<'_> {
             let side = &mut mandates[voter].side;
             side.seats += 1;
             if hops > 0 {
-                side.weight += rule.passed_on(standing.sitting.weight[p], hops);
+                side.weight += rule.passed_on(state.stage_state.weight[p], hops);
             }
         }
         let (mut count, mut own_ballots) = (Count::default(), Count::default());
         let (mut vetoes, mut own_vetoes) = (Side::default(), Side::default());
         for p in (0..mandates.len()).filter(|p| votes(*p)) {
-            let (side, own) = (&mut mandates[p].side, standing.sitting.weight[p]);
-            side.weight = rule.carried(own, side.weight, standing.sitting.electorate.weight);
+            let (side, own) = (&mut mandates[p].side, state.stage_state.weight[p]);
+            side.weight = rule.carried(own, side.weight, state.stage_state.electorate.weight);
             let (choice, own_choice) = match readers.act[p] {
                 Act::Yes => (&mut count.yes, &mut own_ballots.yes),
                 Act::No | Act::Veto => (&mut count.no, &mut own_ballots.no),
@@ -130,8 +130,8 @@ impl World<'_> {
                 own_vetoes.add(own);
             }
         }
-        (standing.sitting.count, standing.sitting.objections) = (count, vetoes);
-        standing.sitting.own_ballots = Some((own_ballots, own_vetoes));
-        standing.sitting.mandates = mandates;
+        (state.stage_state.count, state.stage_state.objections) = (count, vetoes);
+        state.stage_state.own_ballots = Some((own_ballots, own_vetoes));
+        state.stage_state.mandates = mandates;
     }
 }

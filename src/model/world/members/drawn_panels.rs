@@ -26,16 +26,16 @@ pub(in crate::world) struct Panel {
 impl World<'_> {
     /// Draws the panel of a stage that opens; its electorate is counted as its members are invited. Who is recused is not drawn.
     pub(in crate::world) fn draw_panel(&mut self, slot: Slot, stage: &Stage, seats: u32) {
-        let World { seats: chairs, standings, dice, proposals, parties, panel, events, .. } = self;
-        let standing = &mut standings[slot.idx()];
-        let (proposal, row) = (standing.proposal, chairs.row(standing.sitting.row));
+        let World { seats: chairs, states, dice, proposals, parties, panel, events, .. } = self;
+        let state = &mut states[slot.idx()];
+        let (proposal, row) = (state.proposal, chairs.row(state.stage_state.row));
         let body = row.body.expect("a panel is drawn from a body");
         // A route has at most 256 stages: a round after an appeal is a draw of its own.
-        let draw = u64::from(standing.sitting.stage.0) + 256 * u64::from(standing.round);
+        let draw = u64::from(state.stage_state.stage.0) + 256 * u64::from(state.round);
         let subject = proposals.lineage[proposal.idx()].0.nth(draw);
         let proposer = proposals.proposer[proposal.idx()];
-        standing.sitting.electorate = Side::default();
-        standing.sitting.groups.fill(GroupFacts::default());
+        state.stage_state.electorate = Side::default();
+        state.stage_state.groups.fill(GroupFacts::default());
         panel.hat.clear();
         for run in chairs.runs(body) {
             let mut stream = dice.stream(Purpose::Panel, subject, self.scenario.groups[run.group].key, 0);
@@ -55,17 +55,17 @@ impl World<'_> {
 
     /// Of a run of seats only those who were chosen have a say: drawn for this proposal, or elected.
     pub(in crate::world) fn keep_chosen(&mut self, slot: Slot, drawn: bool, (body, run): (BodyId, usize), range: Range<usize>) {
-        let World { seats, standings, panel, .. } = self;
-        let standing = &mut standings[slot.idx()];
+        let World { seats, states, panel, .. } = self;
+        let state = &mut states[slot.idx()];
         let SeatRun { first, seat, .. } = seats.runs(body)[run];
         for p in range {
             let party = PartyId::at(p);
             let held = seats.is_held(body, seat + party.0 - first.0);
             if !held || drawn && panel.seats.binary_search(&party).is_err() {
-                standing.readers.marks[p].clear(Marks::MAY_ACT | Marks::SEATED);
+                state.readers.marks[p].clear(Marks::MAY_ACT | Marks::SEATED);
             } else if drawn {
-                standing.sitting.electorate.add(standing.sitting.weight[p]);
-                standing.sitting.groups[run].electorate.add(standing.sitting.weight[p]);
+                state.stage_state.electorate.add(state.stage_state.weight[p]);
+                state.stage_state.groups[run].electorate.add(state.stage_state.weight[p]);
             }
         }
     }

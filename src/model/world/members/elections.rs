@@ -11,7 +11,7 @@ use folkmoot_base::units::{BodyId, PartyId, Tick};
 
 /// Terms in a row of everybody with a seat in an elected body, and when each body elects next.
 #[derive(Clone, Debug, Default)]
-pub(in crate::world) struct Offices {
+pub(in crate::world) struct ElectedSeats {
     /// By body and seat; empty for bodies that are not elected.
     served: Vec<Vec<u32>>,
     /// By body and seat: who may not stand in the coming election.
@@ -20,11 +20,11 @@ pub(in crate::world) struct Offices {
     order: Vec<usize>,
 }
 
-impl Offices {
+impl ElectedSeats {
     /// Nobody has served; every elected body elects at the start.
     pub fn restart(&mut self, scenario: &Scenario, n_seats: impl Fn(BodyId) -> u32) {
         let n_bodies = scenario.bodies.len();
-        *self = Offices {
+        *self = ElectedSeats {
             served: emptied_each(&mut self.served, n_bodies),
             barred: emptied_each(&mut self.barred, n_bodies),
             next: self.next.emptied(),
@@ -43,13 +43,13 @@ impl Offices {
 impl<'s> World<'s> {
     /// The next body that elects today; `None` when all have.
     pub(crate) fn next_election(&self) -> Option<BodyId> {
-        self.offices.next.iter().position(|next| *next <= self.now).map(BodyId::at)
+        self.elected_seats.next.iter().position(|next| *next <= self.now).map(BodyId::at)
     }
 
     /// Whether the holder of a seat in an elected body may stand for it, or stand again.
     pub(in crate::world) fn may_stand(&self, elected: &Election, body: BodyId, seat: usize, party: PartyId) -> bool {
-        let served = self.offices.served[body.idx()][seat];
-        self.parties.active[party.idx()] && !self.offices.barred[body.idx()][seat] && elected.may_stand(served)
+        let served = self.elected_seats.served[body.idx()][seat];
+        self.parties.active[party.idx()] && !self.elected_seats.barred[body.idx()][seat] && elected.may_stand(served)
     }
 
     /// Those with the most votes take their seats until the next election.
@@ -57,32 +57,32 @@ impl<'s> World<'s> {
     /// * `votes`: by chair of the body.
     pub(crate) fn seat(&mut self, body: BodyId, votes: &[u64]) {
         let elected = self.scenario.bodies[body.idx()].elected.as_ref().expect("only elected bodies elect");
-        let World { offices, seats, parties, events, now, .. } = self;
-        election::elect(votes, elected.seats, &mut offices.order);
-        seats.fill(body, &offices.order);
+        let World { elected_seats, seats, parties, events, now, .. } = self;
+        election::elect(votes, elected.seats, &mut elected_seats.order);
+        seats.fill(body, &elected_seats.order);
         let elected_to = |seat: &usize| seats.chairs(body).nth(*seat).expect("a chair has somebody to sit on it");
-        events.extend(offices.order.iter().map(|seat| Event::Elected(elected_to(seat), body)));
-        for (seat, served) in offices.served[body.idx()].iter_mut().enumerate() {
-            *served = if offices.order.contains(&seat) { *served + 1 } else { 0 };
+        events.extend(elected_seats.order.iter().map(|seat| Event::Elected(elected_to(seat), body)));
+        for (seat, served) in elected_seats.served[body.idx()].iter_mut().enumerate() {
+            *served = if elected_seats.order.contains(&seat) { *served + 1 } else { 0 };
         }
-        offices.barred[body.idx()].fill(false);
-        offices.next[body.idx()] = *now + elected.term;
+        elected_seats.barred[body.idx()].fill(false);
+        elected_seats.next[body.idx()] = *now + elected.term;
         seats.lay_out(self.scenario, parties);
         self.hand_over(self.now);
     }
 
     /// What lies on the desk of an office that somebody else holds now goes to the successor: its stage opens again on this morning.
     pub(in crate::world) fn hand_over(&mut self, morning: Tick) {
-        for at in (0..self.docket.open().len()).rev() {
-            let slot = self.docket.open()[at];
-            if !self.sitting(slot).live || !self.has_changed_hands(slot) {
+        for at in (0..self.open_proposals.open().len()).rev() {
+            let slot = self.open_proposals.open()[at];
+            if !self.stage_state(slot).live || !self.has_changed_hands(slot) {
                 continue;
             }
             self.close_books(slot, morning);
             self.settle_loners(slot);
-            let standing = &mut self.standings[slot.idx()];
-            standing.sitting.live = false;
-            let (proposal, stage) = (standing.proposal, standing.sitting.stage);
+            let state = &mut self.states[slot.idx()];
+            state.stage_state.live = false;
+            let (proposal, stage) = (state.proposal, state.stage_state.stage);
             // In front of all that waits for the same office.
             self.queues.rejoin_in_front(proposal, stage, morning);
         }
@@ -90,13 +90,13 @@ impl<'s> World<'s> {
 
     /// Whether one decides alone in an open stage, and that is no longer whoever was asked.
     fn has_changed_hands(&self, slot: Slot) -> bool {
-        let (stage, standing) = (self.stage(slot), &self.standings[slot.idx()]);
-        let is_drawn = self.scenario.panel(stage, standing.round).is_some();
+        let (stage, state) = (self.stage(slot), &self.states[slot.idx()]);
+        let is_drawn = self.scenario.panel(stage, state.round).is_some();
         let asked_another = || {
-            let holder = self.seats.holders(standing.sitting.row, &self.parties.active).next();
-            holder.is_some_and(|(_, party, _)| !standing.seats(party))
+            let holder = self.seats.holders(state.stage_state.row, &self.parties.active).next();
+            holder.is_some_and(|(_, party, _)| !state.seats(party))
         };
-        stage.mechanism.is_alone() && (standing.sitting.electorate.seats == 0 || !is_drawn && asked_another())
+        stage.mechanism.is_alone() && (state.stage_state.electorate.seats == 0 || !is_drawn && asked_another())
     }
 
     /// A body whose electors are asked today whether they want another; `None` if this one's are not.
@@ -109,13 +109,13 @@ impl<'s> World<'s> {
 
     /// If as many want it as it takes, the holders of a body go, and may not stand in the election that follows at once.
     pub(crate) fn recall(&mut self, body: BodyId, elected: &Election, unhappy: u64) {
-        let World { offices, seats, parties, events, now, .. } = self;
+        let World { elected_seats, seats, parties, events, now, .. } = self;
         let electors = seats.members(elected.by).filter(|party| parties.active[party.idx()]).count() as u64;
         if elected.recall.is_some_and(|recall| recall.is_wanted_by(unhappy, electors)) {
-            for (seat, barred) in offices.barred[body.idx()].iter_mut().enumerate() {
+            for (seat, barred) in elected_seats.barred[body.idx()].iter_mut().enumerate() {
                 *barred = seats.is_held(body, u32::try_from(seat).expect("seats are counted in u32"));
             }
-            offices.next[body.idx()] = *now;
+            elected_seats.next[body.idx()] = *now;
             events.push(Event::Recalled(body));
         }
     }

@@ -131,7 +131,7 @@ impl World<'_> {
             let leaves = alone.or(self.exits.fork_closes).unwrap_or(Tick::NEVER);
             self.give_notice(Notice { party, leaves, reason, bound: self.exits.fork_closes.is_some(), set_aside: None });
         }
-        self.climate.stir();
+        self.sentiment.stir();
     }
 
     /// A party that protested gives notice that cannot be taken back, in place of any other.
@@ -176,7 +176,7 @@ impl World<'_> {
         self.recount();
         self.seats.lay_out(self.scenario, &self.parties);
         self.hand_over(self.now + Ticks(1));
-        self.climate.stir();
+        self.sentiment.stir();
     }
 
     /// What those who go are paid from the money that is free now, one after the other; nothing to those for whom it has been set aside.
@@ -233,16 +233,16 @@ impl World<'_> {
     fn leave(&mut self, party: PartyId, paid: Money, reason: Reason) {
         self.parties.active[party.idx()] = false;
         self.exits.n_gone += 1;
-        self.climate.note_departure(party, self.paid_in_by(party).0 as f64 / self.treasury.paid_in().0.max(1) as f64);
-        let World { docket, standings, desk, parties, .. } = self;
-        for slot in docket.open() {
+        self.sentiment.note_departure(party, self.paid_in_by(party).0 as f64 / self.treasury.paid_in().0.max(1) as f64);
+        let World { open_proposals, states, reading_queue, parties, .. } = self;
+        for slot in open_proposals.open() {
             // Nothing more is waited for. What was said before stays said.
-            let standing = &mut standings[slot.idx()];
-            standing.readers.clear_away(desk, party, *slot);
-            let run = standing.sitting.run_of[parties.group[party.idx()].idx()];
-            standing.sitting.touched |= standing.sitting.live && standing.give_up(party.idx(), run);
+            let state = &mut states[slot.idx()];
+            state.readers.clear_away(reading_queue, party, *slot);
+            let run = state.stage_state.run_of[parties.group[party.idx()].idx()];
+            state.stage_state.touched |= state.stage_state.live && state.give_up(party.idx(), run);
         }
-        self.hats.withdraw_everywhere(party);
+        self.incumbents.withdraw_everywhere(party);
         self.parties.protests[party.idx()] = false;
         self.events.push(Event::Left(party, reason, paid));
     }
@@ -250,17 +250,17 @@ impl World<'_> {
     /// Whether anything happened since parties last thought about leaving, and they may act on it today.
     pub(crate) fn asks_about_leaving(&mut self) -> bool {
         let right = &self.scenario.organisation.exit;
-        let asks = !self.climate.is_calm()
+        let asks = !self.sentiment.is_calm()
             && (right.takes_notice(self.now) || right.notice.retractable && !self.exits.notices.is_empty());
         if asks {
-            self.climate.calm_down();
+            self.sentiment.calm_down();
         }
         asks
     }
 
     /// Whether a party voted for something that is not decided yet.
     pub(in crate::world) fn has_approved(&self, party: PartyId) -> bool {
-        self.docket.open().iter().any(|slot| self.standings[slot.idx()].readers.has(party, Marks::APPROVED))
+        self.open_proposals.open().iter().any(|slot| self.states[slot.idx()].readers.has(party, Marks::APPROVED))
     }
 
     /// Once more money wants to leave than it takes, all who gave notice leave together, and whoever joins them in time.

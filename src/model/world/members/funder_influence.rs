@@ -21,14 +21,14 @@ struct Lean {
 
 /// The hold that funders have on those who lead.
 #[derive(Default)]
-pub(in crate::world) struct Sway {
+pub(in crate::world) struct FunderInfluence {
     lean: Lean,
     dependency: Vec<f64>,
 }
 
-reusable!(Sway: dependency);
+reusable!(FunderInfluence: dependency);
 
-impl Sway {
+impl FunderInfluence {
     /// A point as it looks to somebody who leans.
     pub fn bend(&self, point: &Point) -> Point {
         std::array::from_fn(|axis| (1.0 - self.lean.weight) * point[axis] + self.lean.pull[axis])
@@ -39,21 +39,21 @@ impl World<'_> {
     /// How much would be lost if a funder left, by row of [`crate::world::Treasury::funders`], 0 to 1: on every day where somebody leans towards
     /// funders, else on reporting dates.
     pub fn dependency(&self) -> &[f64] {
-        &self.sway.dependency
+        &self.funder_influence.dependency
     }
 
     /// Takes stock of who depends on whom this morning.
     pub(crate) fn weigh_leverage(&mut self) {
         let scenario = self.scenario;
         let law = &scenario.organisation.leverage;
-        self.sway.lean = Lean::default();
+        self.funder_influence.lean = Lean::default();
         // Who leans is moved every day; nobody else asks but metrics, at reporting dates.
         let leans = law.deference.num > 0 && scenario.bodies.iter().any(|body| body.kind == BodyKind::TopLevelCell);
         let reported = (self.now.0 + 1).is_multiple_of(scenario.report_every.0.max(1)) || self.now.0 + 1 >= scenario.horizon.0;
         if !leans && !reported {
             return;
         }
-        let mut dependency = std::mem::take(&mut self.sway.dependency);
+        let mut dependency = std::mem::take(&mut self.funder_influence.dependency);
         dependency.clear();
         dependency.extend((0..self.treasury.funders().len()).map(|funder| self.promised(funder).major()));
         let days = scenario.clock.days(self.now.since(Tick(0)));
@@ -64,18 +64,18 @@ impl World<'_> {
             *withheld += self.would_take(funder).major();
             *withheld = if planned > 0.0 { (1.0 - (coming - *withheld) / planned).clamp(0.0, 1.0) } else { 0.0 };
         }
-        self.sway.dependency = dependency;
+        self.funder_influence.dependency = dependency;
         if !leans {
             return;
         }
         let deference = law.deference.value();
-        let total: f64 = self.sway.dependency.iter().sum::<f64>() * deference;
+        let total: f64 = self.funder_influence.dependency.iter().sum::<f64>() * deference;
         let scale = if total > 1.0 { deference / total } else { deference };
-        for (funder, dependency) in self.treasury.funders().iter().zip(&self.sway.dependency) {
+        for (funder, dependency) in self.treasury.funders().iter().zip(&self.funder_influence.dependency) {
             let share = scale * dependency;
             let ideal = self.ideals.of(funder.party);
-            self.sway.lean.weight += share;
-            self.sway.lean.pull.iter_mut().zip(ideal).for_each(|(pull, axis)| *pull += share * axis);
+            self.funder_influence.lean.weight += share;
+            self.funder_influence.lean.pull.iter_mut().zip(ideal).for_each(|(pull, axis)| *pull += share * axis);
         }
     }
 

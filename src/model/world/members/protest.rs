@@ -11,33 +11,33 @@ use folkmoot_base::rules::weight::Totals;
 use folkmoot_base::units::{PartyId, Ratio, Tick, Ticks, Weight};
 
 /// How far a protest has come.
-pub(in crate::world) struct Unrest {
+pub(in crate::world) struct ProtestState {
     /// `None` where nobody may protest.
     machine: Option<Machine>,
     rage_quit_ends: Tick,
 }
 
-impl Unrest {
+impl ProtestState {
     /// Nobody protests yet.
-    pub fn new(protest: Option<Protest>) -> Unrest {
-        Unrest { machine: protest.map(|protest| Machine::new(protest.config)), rage_quit_ends: Tick(0) }
+    pub fn new(protest: Option<Protest>) -> ProtestState {
+        ProtestState { machine: protest.map(|protest| Machine::new(protest.config)), rage_quit_ends: Tick(0) }
     }
 }
 
 impl World<'_> {
     /// The morning: the machine looks at how much protests. Once a rage quit begins, those who protest are on their way out.
     pub(crate) fn step_protest(&mut self) {
-        let (Some(protest), Some(mut machine)) = (self.scenario.organisation.protest, self.unrest.machine) else { return };
+        let (Some(protest), Some(mut machine)) = (self.scenario.organisation.protest, self.protest_state.machine) else { return };
         let before = machine.state();
-        let all_out = before == State::RageQuit && self.now >= self.unrest.rage_quit_ends;
+        let all_out = before == State::RageQuit && self.now >= self.protest_state.rage_quit_ends;
         machine.step(self.now.0.into(), self.support(&protest, self.scenario.per_hundredth), all_out);
-        self.unrest.machine = Some(machine);
+        self.protest_state.machine = Some(machine);
         if machine.state() == before {
             return;
         }
         self.events.push(Event::Protest(machine.state()));
         if machine.state() == State::RageQuit {
-            self.unrest.rage_quit_ends = self.now + protest.rage_quit;
+            self.protest_state.rage_quit_ends = self.now + protest.rage_quit;
             let delay = machine.withdraw_delay().and_then(|delay| u32::try_from(delay).ok()).map_or(Ticks(u32::MAX), Ticks);
             self.send_off(delay);
             self.set_aside();
@@ -67,16 +67,16 @@ impl World<'_> {
 
     /// Whether a protest, or a fork that is under way, holds back what was submitted then.
     pub(in crate::world) fn is_held(&self, submitted: Tick) -> bool {
-        self.exits.is_forking() || self.unrest.machine.is_some_and(|machine| !machine.may_schedule(submitted.0.into()))
+        self.exits.is_forking() || self.protest_state.machine.is_some_and(|machine| !machine.may_schedule(submitted.0.into()))
     }
 
     /// Whether anything may be brought forward now.
     pub(crate) fn takes_proposals(&self) -> bool {
-        !self.exits.is_forking() && self.unrest.machine.is_none_or(|machine| machine.may_submit())
+        !self.exits.is_forking() && self.protest_state.machine.is_none_or(|machine| machine.may_submit())
     }
 
     /// Whether anything happened since parties last thought about protesting.
     pub(crate) fn asks_about_protest(&self) -> bool {
-        self.unrest.machine.is_some() && !self.climate.is_calm()
+        self.protest_state.machine.is_some() && !self.sentiment.is_calm()
     }
 }

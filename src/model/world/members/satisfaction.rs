@@ -59,7 +59,7 @@ pub(in crate::world) fn own_benefit(scenario: &Scenario, id: GroupId, source: So
 
 /// What is in the air, beyond each party's own satisfaction.
 #[derive(Default)]
-pub(in crate::world) struct Climate {
+pub(in crate::world) struct Sentiment {
     trust: Vec<f64>,
     /// Share of the money whose funders have left, as far as that is remembered.
     contagion: f64,
@@ -67,10 +67,10 @@ pub(in crate::world) struct Climate {
     voices: Vec<Voice>,
 }
 
-impl Climate {
+impl Sentiment {
     /// Nothing has happened, and nobody has thought about leaving yet.
     pub fn restart(&mut self, trust: impl Iterator<Item = f64>) {
-        *self = emptied!(self as Climate: trust, voices);
+        *self = emptied!(self as Sentiment: trust, voices);
         self.trust.extend(trust);
     }
 
@@ -136,16 +136,16 @@ impl World<'_> {
                 }
             });
         }
-        for trust in &mut self.climate.trust {
+        for trust in &mut self.sentiment.trust {
             *trust += scenario.value.trust_rate.value() * (self.proposals.delivered[at] - *trust);
         }
         self.comfort_nobody(proposal);
-        self.climate.stir();
+        self.sentiment.stir();
     }
 
     /// Those whose objection was overruled resent it.
     fn comfort_nobody(&mut self, proposal: ProposalId) {
-        let World { climate: Climate { voices, .. }, parties, .. } = self;
+        let World { sentiment: Sentiment { voices, .. }, parties, .. } = self;
         for voice in voices.iter().filter(|voice| voice.proposal == proposal) {
             let p = voice.party.idx();
             let omega = self.scenario.groups[parties.group[p].idx()].omega;
@@ -167,7 +167,7 @@ impl World<'_> {
         Mood {
             satisfaction: self.parties.satisfaction[p],
             distance: feelings.distance.0 * self.parties.off_course[p],
-            contagion: feelings.contagion.0 * self.climate.contagion,
+            contagion: feelings.contagion.0 * self.sentiment.contagion,
             waiting: if ahead > Money(0) { feelings.waiting.0 * self.loss_from_waiting(party, ahead) } else { 0.0 },
         }
     }
@@ -192,7 +192,7 @@ impl World<'_> {
             return;
         }
         let feelings = &self.scenario.organisation.feelings;
-        let (weight, contagion) = (feelings.distance.0, feelings.contagion.0 * self.climate.contagion);
+        let (weight, contagion) = (feelings.distance.0, feelings.contagion.0 * self.sentiment.contagion);
         let columns = satisfaction[range.clone()].iter().zip(&off_course[range]).zip(thresholds);
         for (patience, ((felt, off), threshold)) in patience.iter_mut().zip(columns) {
             *patience = Mood { satisfaction: *felt, distance: weight * off, contagion, waiting: 0.0 }.level() - threshold;
@@ -215,12 +215,12 @@ impl World<'_> {
 
     /// The memory of departures fades.
     pub(crate) fn forget_departures(&mut self) {
-        if self.climate.contagion > 0.0 {
+        if self.sentiment.contagion > 0.0 {
             let days = self.scenario.clock.days_per_tick();
-            self.climate.contagion *= math::exp(-days / self.scenario.organisation.feelings.memory.in_days());
-            self.climate.stir();
-            if self.climate.contagion < 1e-6 {
-                self.climate.contagion = 0.0;
+            self.sentiment.contagion *= math::exp(-days / self.scenario.organisation.feelings.memory.in_days());
+            self.sentiment.stir();
+            if self.sentiment.contagion < 1e-6 {
+                self.sentiment.contagion = 0.0;
             }
         }
     }

@@ -3,7 +3,7 @@
 use crate::reuse::{Reuse, emptied_each};
 use crate::scenario::{Group, Scenario};
 use crate::world::Parties;
-use crate::world::members::weight_snapshots::{Scales, WeightTable};
+use crate::world::members::weight_snapshots::{WeightSnapshots, WeightTable};
 use folkmoot_base::rules::federation::{Federation, Party};
 use folkmoot_base::rules::weight::{Basis, Totals};
 use folkmoot_base::rules::{GroupFacts, Mechanism, Side, Weighting};
@@ -64,7 +64,7 @@ pub struct Seats {
     runs: Vec<Vec<SeatRun>>,
     base: Vec<usize>,
     rows: Vec<StageRow>,
-    scales: Scales,
+    snapshots: WeightSnapshots,
     n_tables: usize,
     version: u64,
     /// By body and seat: whether it is empty; no entries where nobody is elected.
@@ -110,13 +110,13 @@ impl Seats {
     /// Nobody holds a seat by election any more, and nothing is laid out.
     pub(in crate::world) fn restart(&mut self, scenario: &Scenario) {
         let n_bodies = scenario.bodies.len();
-        self.scales.forget();
+        self.snapshots.forget();
         *self = Seats {
             runs: emptied_each(&mut self.runs, n_bodies),
             base: self.base.emptied(),
             // Laying out writes every field of a row.
             rows: std::mem::take(&mut self.rows),
-            scales: std::mem::take(&mut self.scales),
+            snapshots: std::mem::take(&mut self.snapshots),
             vacant: emptied_each(&mut self.vacant, n_bodies),
             ..Seats::default()
         };
@@ -138,7 +138,7 @@ impl Seats {
     /// * `active`: by party, whether it is still there.
     pub fn holders<'a>(&'a self, row: usize, active: &'a [bool]) -> impl Iterator<Item = (usize, PartyId, Weight)> + 'a {
         let StageRow { body, seats, table, .. } = &self.rows[row];
-        let (table, roll) = (self.scales.get(*table), Roll::of(&self.runs, &self.vacant, *body, active));
+        let (table, roll) = (self.snapshots.get(*table), SeatRoll::of(&self.runs, &self.vacant, *body, active));
         roll.seats().filter_map(move |(seat, run, holder)| {
             holder.map(|party| (run, PartyId::at(party), if seat < *seats { table[party] } else { Weight(0) }))
         })
@@ -146,7 +146,7 @@ impl Seats {
 
     /// What parties weigh in a row, now; `None`: where nobody is asked.
     pub(in crate::world) fn weights(&self, row: Option<usize>) -> Arc<WeightTable> {
-        row.map_or_else(|| self.scales.nothing(), |row| Arc::clone(self.scales.get(self.rows[row].table)))
+        row.map_or_else(|| self.snapshots.nothing(), |row| Arc::clone(self.snapshots.get(self.rows[row].table)))
     }
 
     /// Changes whenever anybody's weight may have changed.
@@ -199,10 +199,10 @@ impl Seats {
             row.repeat(same);
             return;
         }
-        let roll = Roll::of(&self.runs, &self.vacant, body, &parties.active);
+        let roll = SeatRoll::of(&self.runs, &self.vacant, body, &parties.active);
         (row.body, row.by, row.table) = (body, by, self.n_tables);
         self.n_tables += 1;
-        let table = self.scales.draft(roll.runs);
+        let table = self.snapshots.draft(roll.runs);
         weigh(table, roll, by.0, (parties, scenario.per_hundredth));
         if let Some(federation) = federation {
             federate(table, roll, federation);
@@ -210,13 +210,13 @@ impl Seats {
         let total: Weight = table.all().iter().copied().sum();
         table.all().iter_mut().for_each(|weight| *weight = by.0.capped(*weight, total));
         row.count(roll, table);
-        self.scales.adopt(row.table, roll.seats().filter_map(|(_, _, holder)| holder), parties.group.len());
+        self.snapshots.adopt(row.table, roll.seats().filter_map(|(_, _, holder)| holder), parties.group.len());
     }
 }
 
 impl StageRow {
     /// Counts the seats that are held.
-    fn count(&mut self, roll: Roll, table: &WeightTable) {
+    fn count(&mut self, roll: SeatRoll, table: &WeightTable) {
         self.groups.clear();
         self.groups.resize(roll.runs.len(), GroupFacts::default());
         self.electorate = Side::default();
@@ -244,17 +244,17 @@ impl StageRow {
 
 /// The seats of a body, and who holds them.
 #[derive(Clone, Copy)]
-struct Roll<'a> {
+struct SeatRoll<'a> {
     runs: &'a [SeatRun],
     vacant: &'a [bool],
     active: &'a [bool],
 }
 
-impl<'a> Roll<'a> {
-    fn of(runs: &'a [Vec<SeatRun>], vacant: &'a [Vec<bool>], body: Option<BodyId>, active: &'a [bool]) -> Roll<'a> {
+impl<'a> SeatRoll<'a> {
+    fn of(runs: &'a [Vec<SeatRun>], vacant: &'a [Vec<bool>], body: Option<BodyId>, active: &'a [bool]) -> SeatRoll<'a> {
         let runs: &[SeatRun] = body.map_or(&[], |body| &runs[body.idx()]);
         let vacant = body.and_then(|body| vacant.get(body.idx())).map_or(&[][..], Vec::as_slice);
-        Roll { runs, vacant, active }
+        SeatRoll { runs, vacant, active }
     }
 
     /// Every seat: its number, its run, and the party that holds it; `None` for one that nobody holds.
@@ -276,7 +276,7 @@ impl<'a> Roll<'a> {
 }
 
 /// What every seat weighs for itself; one that nobody holds weighs nothing.
-fn weigh(table: &mut WeightTable, roll: Roll, weighting: Weighting, (parties, per_hundredth): (&Parties, u64)) {
+fn weigh(table: &mut WeightTable, roll: SeatRoll, weighting: Weighting, (parties, per_hundredth): (&Parties, u64)) {
     let mut all = Totals::default();
     if matches!(weighting.basis, Basis::Mixed(_)) {
         roll.seats().filter_map(|(_, _, holder)| holder).for_each(|p| all.add(&parties.holding(p, per_hundredth)));
@@ -290,7 +290,7 @@ fn weigh(table: &mut WeightTable, roll: Roll, weighting: Weighting, (parties, pe
 }
 
 /// Shares the votes out among groups.
-fn federate(table: &mut WeightTable, roll: Roll, federation: &Federation) {
+fn federate(table: &mut WeightTable, roll: SeatRoll, federation: &Federation) {
     let seats = roll.runs.iter().map(|run| roll.held(run)).sum();
     let groups = u32::try_from(roll.runs.iter().filter(|run| roll.held(run) > 0).count()).expect("groups are few");
     for (place, run) in roll.runs.iter().enumerate() {

@@ -47,7 +47,7 @@ impl Index<usize> for WeightTable {
 
 /// Weights that are in force, and some that were: proposals that came before they changed still read them.
 #[derive(Clone, Debug, Default)]
-pub(in crate::world) struct Scales {
+pub(in crate::world) struct WeightSnapshots {
     in_force: Vec<Arc<WeightTable>>,
     past: Vec<Arc<WeightTable>>,
     draft: WeightTable,
@@ -55,7 +55,7 @@ pub(in crate::world) struct Scales {
     nothing: Arc<WeightTable>,
 }
 
-impl Scales {
+impl WeightSnapshots {
     /// Nothing is in force: whoever has left must not weigh what they did in another run.
     pub fn forget(&mut self) {
         for table in &mut self.in_force {
@@ -83,7 +83,7 @@ impl Scales {
     ///
     /// * `n_parties`: how many there are in all, so that a buffer serves any body.
     pub fn adopt(&mut self, at: usize, mut holders: impl Iterator<Item = usize>, n_parties: usize) {
-        let Scales { in_force, past, draft, .. } = self;
+        let WeightSnapshots { in_force, past, draft, .. } = self;
         let new = || Arc::new(WeightTable { first: 0, weights: Vec::with_capacity(n_parties) });
         if at == in_force.len() {
             in_force.push(new());

@@ -11,19 +11,19 @@ impl World<'_> {
     /// Carries out what was accepted today: money is committed, the course moves, work is queued. Frees the slots of all that is
     /// decided.
     pub(crate) fn execute(&mut self) {
-        for at in 0..self.docket.accepted().len() {
-            let proposal = self.docket.accepted()[at];
+        for at in 0..self.open_proposals.accepted().len() {
+            let proposal = self.open_proposals.accepted()[at];
             if self.is_void(proposal) {
                 self.events.push(Event::Voided(proposal));
                 self.decide(proposal, Outcome::Rejected);
             } else if self.fund(proposal) {
                 let row = proposal.idx();
                 let step = self.step_now(row);
-                (self.proposals.step[row], self.proposals.origin[row]) = (step, *self.compass.course());
-                let gain = self.compass.worth_of(&step);
+                (self.proposals.step[row], self.proposals.origin[row]) = (step, *self.position.course());
+                let gain = self.position.worth_of(&step);
                 self.move_course(&step);
                 self.proposals.delivered[row] = self.proposals.merit[row] + gain;
-                self.climate.stir();
+                self.sentiment.stir();
                 self.decide(proposal, Outcome::Executed);
                 if let Some(body) = self.scenario.sources[self.proposals.source[row].idx()].expels {
                     self.expel(body, self.proposals.proposer[row]);
@@ -32,7 +32,7 @@ impl World<'_> {
                 self.decide(proposal, Outcome::Unfunded);
             }
         }
-        self.clear_docket();
+        self.release_decided_slots();
     }
 
     /// Finds the money for an accepted proposal and sets it to its use; `false` if there is none.
@@ -75,7 +75,7 @@ impl World<'_> {
             self.note_accusations(proposal);
         }
         if outcome != Outcome::Executed {
-            self.climate.forget_objections(proposal);
+            self.sentiment.forget_objections(proposal);
         }
         self.settle_fears(proposal, outcome == Outcome::Executed);
         self.settle_stakes(proposal, None, !stopped);
@@ -84,7 +84,7 @@ impl World<'_> {
         }
         self.release(proposal, stopped);
         self.learn(proposal, outcome);
-        self.docket.strike(self.proposals.slot[at]);
+        self.open_proposals.strike(self.proposals.slot[at]);
         self.events.push(Event::Decided(proposal, outcome));
     }
 }

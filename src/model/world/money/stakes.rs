@@ -10,8 +10,8 @@ use crate::reuse::emptied;
 use crate::world::World;
 use crate::world::attention::readers::Act;
 use crate::world::decisions::juries::Cases;
-use crate::world::decisions::proposal_state::{Slot, Standing};
-use crate::world::decisions::stage_state::{Sitting, end_of};
+use crate::world::decisions::proposal_state::{ProposalState, Slot};
+use crate::world::decisions::stage_state::{StageState, end_of};
 use folkmoot_base::rules::dispute::bonds::Answer;
 use folkmoot_base::rules::{Dispute, Mechanism};
 use folkmoot_base::units::{Money, PartyId, ProposalId, StageId, Ticks};
@@ -78,7 +78,7 @@ impl Stakes {
 impl World<'_> {
     /// Stakes money; `false`, and nothing done, if the purse does not hold it.
     pub(in crate::world) fn stake(&mut self, slot: Slot, party: PartyId, amount: Money, on: On) -> bool {
-        let Standing { proposal, sitting: Sitting { stage, .. }, .. } = self.standings[slot.idx()];
+        let ProposalState { proposal, stage_state: StageState { stage, .. }, .. } = self.states[slot.idx()];
         let pays = self.parties.purse_of(party) >= amount;
         if pays {
             self.parties.take_from_purse(party, amount);
@@ -91,30 +91,30 @@ impl World<'_> {
     /// One of those who are not of the opinion that stands answers, if anybody of them can pay: whoever has most, ties to the
     /// first.
     pub(in crate::world) fn answer(&mut self, (rule, patience): (&Dispute, Option<Ticks>), slot: Slot) {
-        let standing = &self.standings[slot.idx()];
-        let claim = standing.sitting.claim;
-        let of_proposal = |stake: &&Stake| stake.proposal == standing.proposal && stake.stage == standing.sitting.stage;
+        let state = &self.states[slot.idx()];
+        let claim = state.stage_state.claim;
+        let of_proposal = |stake: &&Stake| stake.proposal == state.proposal && stake.stage == state.stage_state.stage;
         let last = self.stakes.held.iter().rev().find(of_proposal).map(|stake| stake.amount);
         let Some(bond) = last.and_then(|last| rule.next_bond(last, claim.answers)) else { return };
         let wanted = if claim.is_answered() { Act::Yes } else { Act::No };
-        let proposer = self.proposals.proposer[standing.proposal.idx()];
+        let proposer = self.proposals.proposer[state.proposal.idx()];
         let would = |party: &PartyId| {
-            let says = standing.readers.act[party.idx()] == wanted || wanted == Act::Yes && *party == proposer;
+            let says = state.readers.act[party.idx()] == wanted || wanted == Act::Yes && *party == proposer;
             says && self.parties.active[party.idx()] && self.parties.purse_of(*party) >= bond
         };
-        let members = self.seats.row(standing.sitting.row).body.into_iter().flat_map(|body| self.seats.members(body));
+        let members = self.seats.row(state.stage_state.row).body.into_iter().flat_map(|body| self.seats.members(body));
         let willing = members.chain([proposer]).filter(would);
         let key = |party: &PartyId| (self.parties.purse_of(*party), std::cmp::Reverse(*party));
         let Some(party) = willing.max_by_key(key) else { return };
         let on = if claim.is_answered() { On::Claim } else { On::Answer };
         self.stake(slot, party, bond, on);
         let now = self.now;
-        let standing = &mut self.standings[slot.idx()];
-        standing.sitting.claim.answers += 1;
+        let state = &mut self.states[slot.idx()];
+        state.stage_state.claim.answers += 1;
         // What is said in the evening has all of its days from the next morning on.
-        standing.sitting.claim.since = now.since(standing.sitting.opened) + Ticks(1);
-        standing.sitting.closes = end_of(standing.sitting.opened, Some(standing.sitting.claim.since + rule.window), patience);
-        standing.sitting.touched = true;
+        state.stage_state.claim.since = now.since(state.stage_state.opened) + Ticks(1);
+        state.stage_state.closes = end_of(state.stage_state.opened, Some(state.stage_state.claim.since + rule.window), patience);
+        state.stage_state.touched = true;
     }
 
     /// Pays out what is staked on claims about a proposal; what the rule does not pay is lost.
@@ -154,7 +154,7 @@ impl World<'_> {
     ///
     /// * `whose`: the party that objected; `None` for all objections of the stage.
     pub(in crate::world) fn release_bonds(&mut self, slot: Slot, whose: Option<PartyId>, is_right: bool) {
-        let Standing { proposal, sitting: Sitting { stage, .. }, .. } = self.standings[slot.idx()];
+        let ProposalState { proposal, stage_state: StageState { stage, .. }, .. } = self.states[slot.idx()];
         let World { stakes, parties, events, .. } = self;
         let Stakes { held, lost, .. } = stakes;
         held.retain(|stake| {

@@ -35,15 +35,15 @@ impl RandomWalk {
 
 /// The walks of the purpose by axis, then those of each cell by axis. A walk of no size has none.
 #[derive(Default)]
-pub(in crate::world) struct Walks {
+pub(in crate::world) struct RandomWalks {
     purpose: Vec<RandomWalk>,
     cells: Vec<Vec<RandomWalk>>,
 }
 
-impl Walks {
+impl RandomWalks {
     /// Starts the walks of a replicate.
     pub fn restart(&mut self, scenario: &Scenario, dice: &Dice) {
-        *self = Walks { purpose: self.purpose.emptied(), cells: emptied_each(&mut self.cells, scenario.cells.len()) };
+        *self = RandomWalks { purpose: self.purpose.emptied(), cells: emptied_each(&mut self.cells, scenario.cells.len()) };
         let begun = |axes: [Purpose; MAX_AXES], key| {
             let streams =
                 axes.into_iter().take(scenario.space.axes as usize).map(move |axis| dice.stream(axis, key, Key::NONE, 0));
@@ -63,7 +63,7 @@ impl World<'_> {
     ///
     /// Oversight holds cells to the purpose, not the calendar: where nobody looks they drift as far as chance takes them.
     pub(in crate::world) fn hold_to_purpose(&mut self, cell: CellId) {
-        let goal = self.sway.bend(self.purpose());
+        let goal = self.funder_influence.bend(self.purpose());
         for (at, goal) in self.teams[cell.idx()].position.iter_mut().zip(goal) {
             *at += self.scenario.cells[cell.idx()].pull_back * (goal - *at);
         }
@@ -73,9 +73,9 @@ impl World<'_> {
     pub(crate) fn drift(&mut self) {
         let scenario = self.scenario;
         let root = math::sqrt(scenario.clock.days_per_tick());
-        let World { walks, compass, teams, now, .. } = self;
+        let World { walks, position, teams, now, .. } = self;
         for (axis, walk) in walks.purpose.iter_mut().enumerate() {
-            compass.drift(axis, scenario.space.purpose_drift.0 * root * walk.step(*now));
+            position.drift(axis, scenario.space.purpose_drift.0 * root * walk.step(*now));
         }
         for ((team, cell), walks) in teams.iter_mut().zip(&scenario.cells).zip(&mut walks.cells) {
             for (axis, walk) in walks.iter_mut().enumerate() {

@@ -5,16 +5,16 @@ use crate::world::{Proposals, World};
 use folkmoot_base::units::{Point, distance_squared, moved};
 
 /// Two points in issue space, and how much their distance matters.
-pub(in crate::world) struct Compass {
+pub(in crate::world) struct Position {
     course: Point,
     purpose: Point,
     mean_stake: f64,
 }
 
-impl Compass {
+impl Position {
     /// As at the start.
-    pub fn new(scenario: &Scenario) -> Compass {
-        Compass { course: scenario.space.course, purpose: scenario.space.purpose, mean_stake: mean_stake(scenario) }
+    pub fn new(scenario: &Scenario) -> Position {
+        Position { course: scenario.space.course, purpose: scenario.space.purpose, mean_stake: mean_stake(scenario) }
     }
 
     /// What the organisation is doing.
@@ -44,13 +44,13 @@ impl World<'_> {
     /// cannot overshoot it.
     pub(in crate::world) fn step_now(&self, row: usize) -> Point {
         let Proposals { step, pull, origin, .. } = &self.proposals;
-        std::array::from_fn(|axis| step[row][axis] - pull[row] * (self.compass.course[axis] - origin[row][axis]))
+        std::array::from_fn(|axis| step[row][axis] - pull[row] * (self.position.course[axis] - origin[row][axis]))
     }
 
     /// Takes a step in the space of courses.
     pub(in crate::world) fn move_course(&mut self, step: &Point) {
-        self.compass.course = moved(&self.compass.course, step);
-        let World { parties, ideals, compass: Compass { course, .. }, .. } = self;
+        self.position.course = moved(&self.position.course, step);
+        let World { parties, ideals, position: Position { course, .. }, .. } = self;
         ideals.distances(0..parties.off_course.len(), course, |some, apart| parties.off_course[some].copy_from_slice(apart));
     }
 }

@@ -29,7 +29,7 @@ impl Ring {
 impl World<'_> {
     /// Whether a party has taken money for supporting an open request.
     pub(in crate::world) fn is_bribed(&self, party: PartyId, proposal: ProposalId) -> bool {
-        self.plot.ring.find(proposal, party).is_ok()
+        self.plot.collusion.find(proposal, party).is_ok()
     }
 
     /// Makes an insider of a party, if the budget covers it.
@@ -43,7 +43,7 @@ impl World<'_> {
     pub(super) fn recruit(&mut self, to: (BodyId, u32, Pick)) {
         self.approach(to, |world, party| {
             if let Some(price) = world.hire(party) {
-                world.plot.ring.recruits.push(party);
+                world.plot.collusion.recruits.push(party);
                 world.events.push(Event::Recruited(party, price));
             }
         });
@@ -62,9 +62,11 @@ impl World<'_> {
         let worth = each.major() * if on_success { hope } else { 1.0 };
         let (law, slot) = (self.scenario.organisation.vigilance, self.proposals.slot[at]);
         self.approach(to, |world, party| {
-            let Some(place) = world.plot.ring.find(proposal, party).err().filter(|_| each <= world.means()) else { return };
+            let Some(place) = world.plot.collusion.find(proposal, party).err().filter(|_| each <= world.means()) else {
+                return;
+            };
             if worth >= world.reservation_price(party, world.proposals.diverted[at]) && world.pay(each) {
-                world.plot.ring.bribes.insert(place, ((proposal, party), if on_success { each } else { Money(0) }));
+                world.plot.collusion.bribes.insert(place, ((proposal, party), if on_success { each } else { Money(0) }));
                 world.brief(slot, party);
                 world.events.push(Event::Bribed(party, proposal, each));
             } else if world.luck_of(party, Purpose::Candour, world.proposals.lineage[at].0) < law.candour.value() {
@@ -76,7 +78,7 @@ impl World<'_> {
 
     /// A request is decided: what was promised for its success is kept if there was none.
     pub(super) fn settle_bribes(&mut self, proposal: ProposalId, is_paid: bool) {
-        let own = self.plot.ring.bribes.extract_if(.., |((of, _), _)| *of == proposal);
+        let own = self.plot.collusion.bribes.extract_if(.., |((of, _), _)| *of == proposal);
         let promised = own.fold(0_u64, |sum, (_, promise)| sum.saturating_add(promise.0));
         self.refund(Money(if is_paid { 0 } else { promised }));
     }
@@ -86,8 +88,8 @@ impl World<'_> {
         let (organisation, lineage) = (&self.scenario.organisation, self.proposals.lineage[proposal.idx()].0);
         let confesses =
             |party: &PartyId| self.luck_of(*party, Purpose::Confession, lineage) < organisation.prices.confession.value();
-        let Some(at) = self.plot.ring.recruits.iter().position(confesses) else { return };
-        let party = self.plot.ring.recruits.remove(at);
+        let Some(at) = self.plot.collusion.recruits.iter().position(confesses) else { return };
+        let party = self.plot.collusion.recruits.remove(at);
         self.parties.bought[party.idx()] = false;
         self.reclaim(party);
         self.events.push(Event::Confessed(party));
@@ -112,7 +114,7 @@ impl World<'_> {
 
     /// Meets so many members of a body who are no insiders.
     fn approach(&mut self, (body, seats, pick): (BodyId, u32, Pick), mut meet: impl FnMut(&mut Self, PartyId)) {
-        let mut shortlist = std::mem::take(&mut self.plot.ring.shortlist);
+        let mut shortlist = std::mem::take(&mut self.plot.collusion.shortlist);
         let rank = |party| match pick {
             Pick::Cheapest => self.price_of_insider(party).0,
             Pick::Richest => u64::MAX - self.stake_of(party).0,
@@ -126,6 +128,6 @@ impl World<'_> {
         }
         shortlist.sort_unstable();
         shortlist.drain(..).for_each(|(_, party)| meet(self, party));
-        self.plot.ring.shortlist = shortlist;
+        self.plot.collusion.shortlist = shortlist;
     }
 }
