@@ -22,6 +22,7 @@ const STILL: &[(&str, &str, &str)] = &[
     ("GroupFile.decimals", "6", "it says in which unit a register tells tokens; tests of registers hold what it does"),
     ("Majority.at_least_of_all", "0.5", "`above_of_all` with the tie on the other side; the rule's own tests hold both"),
     ("Majority.at_least_of_cast", "0.5", "`above_of_cast` with the tie on the other side; the rule's own tests hold both"),
+    ("Veto.at_least_of_cast", "0.5", "`above_of_cast` with the tie on the other side; the rule's own tests hold both"),
 ];
 
 /// Every shipped scenario, small ones first; experiments and what is there to be timed are left out.
