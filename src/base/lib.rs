@@ -1,5 +1,5 @@
-//! Quantities, dice, mathematics, the rules of decision and the power that they give. Nothing here knows an organisation: all of it is
-//! tested by calling it.
+//! Quantities, random numbers, mathematics, decision rules and voting power. Nothing here depends on an organisation, so all of
+//! it is tested by direct calls.
 
 pub mod units;
 

@@ -1,7 +1,7 @@
-//! What many runs say together: means, shares and quantiles, each with an interval that states its method.
+//! Statistics over runs: means, proportions and quantiles, each with an interval that states its method.
 //!
-//! Used after runs, never inside one. Sums go in the order given and every function is pure, through the project's own maths:
-//! the same runs give the same bytes on every machine. What a sample cannot tell is `None`, never 0.
+//! Used after runs, never inside one. Functions are pure, sum in the given order and use the project's own maths, so the same
+//! runs give the same bytes on every machine. What a sample cannot estimate is `None`, never 0.
 //!
 //! # Coverage
 //!
@@ -67,9 +67,9 @@
 //! boxes                     density by captured_by_drain, held back             147   97.3 ± 1.3  about 95
 //! ```
 //!
-//! More than 95: worlds and levers that are evenly spread are taken as drawn at random, and two runs of each listed world say little of
-//! its luck. Fewer: Student's interval of a mean of skewed values, most of them alike and a few far off, and what is told of the spread
-//! of few elementary effects, or of an effect next to nothing.
+//! Above 95: evenly spread worlds and levers are treated as random draws, and two runs per listed world say little about its
+//! noise. Below: Student's interval for the mean of skewed values (most alike, a few far off), and estimates of the spread of
+//! few elementary effects or of a near-zero effect.
 //!
 //! No method knows of what no run has seen (Bahadur and Savage, "The Nonexistence of Certain Statistical Procedures in Nonparametric
 //! Problems", 1956). Of two settings with one mean, of which one loses seldom but much, the other is taken for worse in two of three tables

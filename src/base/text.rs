@@ -1,6 +1,6 @@
-//! Text from people: names, questions, values, paths, cells of their tables. What it may do to whatever shows it is decided here.
+//! Escapes user-supplied text (names, questions, values, paths, table cells) for safe output.
 //!
-//! Any text is taken as it is and kept so. Only where it is shown or tabled does it change its look:
+//! Text is stored unchanged, and escaped only when displayed or written to a table:
 //!
 //! | where | what would do harm | what stands there |
 //! |---|---|---|

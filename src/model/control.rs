@@ -1,5 +1,5 @@
-//! Who can carry a decision and who can stop it, over its whole way: the [`Compound`] game of every kind and size of decision, with the
-//! people and weights of run 0 before its first day. Nothing here lets a day pass.
+//! Who can carry or block a decision over its whole route: the [`Compound`] game of every kind and size of decision, with the
+//! initial members and weights of run 0. No time is simulated.
 //!
 //! ```
 //! # use folkmoot_model::{control, scenario::{PRESETS, Scenario}};

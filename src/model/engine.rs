@@ -1,4 +1,4 @@
-//! The simulation: one tick after the other, and nothing else changes state.
+//! The simulation loop. State changes only here, tick by tick.
 //!
 #![doc = include_str!("odd/schedule.md")]
 

@@ -1,5 +1,5 @@
-//! An organisation, its rules, the people in it, and the engine that lets days pass. Nothing here runs more than one organisation at a
-//! time, writes a file or draws a picture.
+//! The model of an organisation, its rules and members, and the simulation engine. Nothing here runs several organisations at
+//! once, writes files or draws plots.
 
 mod reuse;
 

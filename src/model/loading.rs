@@ -1,4 +1,4 @@
-//! The ways to a [`Scenario`]. They stand above the metrics, because a scenario is sound only if the tables of its runs can be written.
+//! Loads a [`Scenario`]. This sits above the metrics, because a scenario is valid only if its result tables can be written.
 
 use crate::metrics::{Columns, Over, clash};
 use crate::scenario::load::{self, Tables, Template};

@@ -1,12 +1,12 @@
-//! Buffers go from one run into the next, and nothing else does.
+//! Reuses buffers between runs without carrying over any state.
 //!
-//! Whatever starts over is made anew, and is then given the room of what was there before:
+//! State is constructed anew, and then given the allocations of the old state:
 //!
 //! ```text
-//!   *self = Hall { agenda: self.agenda.emptied(), ..Hall::default() }
+//!   *self = Agendas { present: self.present.emptied(), ..Agendas::default() }
 //! ```
 //!
-//! So a field is put back unless it is named here, and what is named is empty: no run can see what another left behind.
+//! So every field is reset unless named, and named fields are emptied: no run sees another's data.
 
 use std::collections::VecDeque;
 

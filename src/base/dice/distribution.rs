@@ -1,4 +1,4 @@
-//! Distributions as a scenario writes them, sampled by inversion.
+//! Probability distributions of a scenario, sampled by inversion.
 
 use crate::math;
 

@@ -1,13 +1,13 @@
-//! Addressed randomness: every random number has an address, and the address is all there is.
+//! Addressed random numbers: each number is determined by its address alone.
 //!
 //! ```text
 //!   seed, replicate | purpose | subject (what it is about) | group, position (who it happens to)
 //!   `---- key -----'  `nonce'   `--------- key ----------'   `- position in the stream
 //! ```
 //!
-//! No draw can shift another: adding a partner, a cell, a proposal or a rule leaves every other number where it was, so the
-//! same proposals meet the same readers under every constitution. A stream is keyed by (purpose, subject, group); the place in
-//! it is the index in the group, so that one fill serves a group. Names are hashed, never counted.
+//! No draw shifts another: adding a member, cell, proposal or rule leaves every other number unchanged, so the same proposals
+//! meet the same readers under every rule set. A stream is keyed by (purpose, subject, group); the position in it is the index
+//! in the group, so one fill serves a group. Names are hashed, never counted.
 //!
 //! One uniform number per variate, by inversion: a change of a distribution's parameter moves its values monotonically.
 

@@ -1,4 +1,4 @@
-//! Functions of many numbers at once, written so that the compiler can work on several in one register.
+//! Mathematical functions over many numbers at once, written so that the compiler can vectorise them.
 //!
 //! Every number comes out with the bits of its plain twin in [`super`]: only sums, products, quotients and integers, in the twin's
 //! order, and no step that depends on a number's neighbours.

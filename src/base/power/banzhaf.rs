@@ -1,4 +1,4 @@
-//! Banzhaf power and Coleman's three indices: how often one player turns a coalition, all coalitions equally likely.
+//! Banzhaf power and Coleman's three indices: how often a player is pivotal when all coalitions are equally likely.
 
 use super::census::{Swings, swings};
 use super::game::Game;

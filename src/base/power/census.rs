@@ -1,7 +1,7 @@
-//! The one question that every exact index is an answer to: how many coalitions of each size are lighter than a limit?
+//! Counts the coalitions of each size that weigh less than a limit: the basis of every exact power index.
 //!
-//! A player turns a coalition of `s` others when it is too light for `s` heads and would not be for `s + 1` with the player's
-//! weight: the difference of two such counts.
+//! A player is pivotal for `s` others if they weigh too little for `s` members but, with the player, enough for `s + 1`: the
+//! difference of two such counts.
 
 use super::banzhaf::Banzhaf;
 use super::halves::{self, Halves};

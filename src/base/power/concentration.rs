@@ -1,4 +1,4 @@
-//! How unequally something is held: Gini, Herfindahl-Hirschman, Theil, the largest share, and how few hold most of it.
+//! Concentration measures: Gini, Herfindahl-Hirschman, Theil, the largest share, and how few hold a majority.
 
 use crate::math;
 

@@ -1,4 +1,4 @@
-//! Simple games: who wins together. Everything that needs no counting of coalitions.
+//! Simple games: which coalitions win, and the properties that need no counting of coalitions.
 
 use super::concentration::{fewest, largest_first};
 use thiserror::Error;

@@ -1,5 +1,5 @@
-//! Coalitions counted by how many players of each class are in them: any rule that asks no more than that, few classes, any number
-//! of players.
+//! Counts coalitions by their number of players from each class: for rules that depend only on that, with few classes and any
+//! number of players.
 
 use super::census::{Swings, binomials};
 use num_bigint::BigUint;

@@ -1,4 +1,4 @@
-//! How often one voter decides, and how often many are right: Penrose and Condorcet.
+//! Penrose and Condorcet: the probability that one voter is pivotal, and that a majority is right.
 
 use crate::math;
 

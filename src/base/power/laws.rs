@@ -1,4 +1,4 @@
-//! Laws that hold in every game, and the counting of coalitions one by one as the judge of every quicker way.
+//! Property tests for all games, with brute-force enumeration as the reference for the faster algorithms.
 
 use super::*;
 use proptest::prelude::*;

@@ -1,4 +1,4 @@
-//! Any rule at all, written out coalition by coalition: for few players, and for the indices of minimal winning coalitions.
+//! An arbitrary game, listed coalition by coalition: for few players, and for the indices of minimal winning coalitions.
 
 use super::census::Swings;
 use super::game::Game;

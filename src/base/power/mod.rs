@@ -1,4 +1,4 @@
-//! Power at rest: who could turn a decision, read off the rules alone, before anybody acts.
+//! A priori voting power: who can be pivotal, computed from the rules alone.
 //!
 //! ```
 //! use folkmoot_base::power::{Banzhaf, Game, Shapley};
@@ -21,7 +21,7 @@
 //!
 //! ```text
 //!   rules::Mechanism, seats -- stage --> Body (who wins together, and what that does) -- profile --> Power
-//!   rules::Route, seats ------ compound --> Compound (the whole way of a decision) ------------> PowerTable
+//!   rules::Route, seats ------ compound --> Compound (the whole route of a decision) ----------> PowerTable
 //! ```
 //!
 //! Functions here are pure: no world and no I/O. Only `sample` draws, from the addressed stream that its caller hands in.

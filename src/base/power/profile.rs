@@ -1,4 +1,4 @@
-//! All that can be said of who holds power in one game, seen from the proposal: what carries, what stops.
+//! The power profile of one game: who can carry a proposal and who can block it.
 
 use super::Estimate;
 use super::banzhaf::Banzhaf;

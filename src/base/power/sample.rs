@@ -1,5 +1,5 @@
-//! Power by drawing coalitions and orders, with intervals: for any number of players, any weights, and any rule that can say
-//! who wins.
+//! Monte Carlo estimates of power from random coalitions and orders, with intervals: for any number of players, any weights and
+//! any rule.
 //!
 //! The stream is the caller's: its address says which question the numbers belong to. One uniform number per player and draw.
 

@@ -1,4 +1,4 @@
-//! Shapley-Shubik power: how often one player turns the decision when all join in a random order.
+//! Shapley-Shubik power: how often a player is pivotal when all join in a random order.
 
 use super::census::{Swings, swings};
 use super::game::Game;

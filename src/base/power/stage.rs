@@ -1,4 +1,4 @@
-//! From a rule to a game: who wins together in one stage, when everybody takes part and takes a side.
+//! Converts a stage's rule into a simple game, assuming that everybody takes part and takes a side.
 //!
 //! The rule itself is asked, with coalitions instead of ballots; no threshold is written down twice. What a game cannot say is
 //! left out and must be told beside it: who is away, whose objection is struck, how long it takes, and that the proposer may have

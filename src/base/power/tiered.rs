@@ -1,4 +1,4 @@
-//! Games of groups that each decide by weight among themselves: so many groups win together, or so many others by a lower bar.
+//! Two-tier games: each group votes internally by weight; a set number of groups wins, or another number at a lower threshold.
 
 use super::banzhaf::Banzhaf;
 use super::concentration::{fewest, largest_first};

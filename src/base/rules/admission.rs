@@ -1,4 +1,4 @@
-//! Admission: who may bring a kind of decision, how many at once, and how soon again. It comes before the first stage of a route.
+//! Admission rules, applied before a route's first stage: who may propose, how many proposals at once, and how soon again.
 //!
 //! # Source
 //! Compound's Governor Bravo: one live proposal for each proposer, and a number of votes that the proposer must hold until the proposal is

@@ -1,4 +1,4 @@
-//! Choice: proposals wait for a day on which members choose among all of them, with one ballot each.
+//! The choice rule: proposals wait for a set day, when members choose among them with one ballot each.
 //!
 //! ```text
 //!   proposals -> open -> open -> the round ends -> among the first: passed

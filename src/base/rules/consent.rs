@@ -1,4 +1,4 @@
-//! Consent: nobody has a reasoned objection.
+//! The consent rule: a proposal passes if nobody has a reasoned objection.
 
 use super::defect::Defect;
 use super::draft::one;

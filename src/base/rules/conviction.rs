@@ -1,4 +1,4 @@
-//! Conviction voting: support counts for more the longer it stays, and the more of the pool is asked for, the more it takes.
+//! Conviction voting: support grows the longer it stays, and the threshold rises with the share of the pool requested.
 
 use super::draft::{a_fifth, nothing};
 use super::weight::Basis;

@@ -1,4 +1,4 @@
-//! A council: m of n approvals, and where it says so k vetoes; or several committees, each m of n, of which so many must approve.
+//! The council rule: m of n approvals, optionally with k vetoes; or a required number of committees, each m of n.
 
 use super::defect::{Defect, Flaw, QuorumCheck};
 use super::quorum::QuorumBase;

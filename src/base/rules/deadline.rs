@@ -1,4 +1,4 @@
-//! What may end a vote before its period has run out, and what makes it last longer.
+//! Rules that end a vote early or extend its period.
 
 use super::quorum::Quorum;
 use super::{Count, Draft, Facts, Side, Verdict, Vote};

@@ -1,4 +1,4 @@
-//! Drafting errors: rules that can be run, and do not do what they seem to say.
+//! Drafting errors: rules that run, but do not do what they appear to.
 
 use super::Enough;
 use super::quorum::QuorumBase;

@@ -1,4 +1,4 @@
-//! A rule while its scenario is read: from what somebody wrote to what is counted.
+//! Resolves a rule, as written in a scenario file, into the form used in a run.
 
 use crate::units::{Money, Ratio, Ticks, Weight};
 use crate::written::Length;

@@ -1,4 +1,4 @@
-//! Elections of a body's seats: who is elected, for how long, and when those who elected want somebody else.
+//! Election rules for a body's seats: winners, terms and recall.
 
 use crate::text::{Prose, at_least, counted, exact_part};
 use crate::units::{BodyId, Ratio, Ticks};

@@ -1,4 +1,4 @@
-//! One member decides.
+//! The executive rule: one member decides.
 
 use super::{Article, Draft, Facts, Opening, Resolve, Rule, Tempo, Verdict};
 use crate::text::Prose;

@@ -1,4 +1,4 @@
-//! Exit rights: who may leave when, and what leavers take along.
+//! Exit rights: who may leave when, and what leavers are paid.
 //!
 //! ```text
 //!   member --notice (after lock-up, inside a window)--> leaving --notice runs out--> gone, paid

@@ -1,4 +1,4 @@
-//! Small facts for the tests of rules: the numbers of a case, and nothing else.
+//! Minimal `Facts` fixtures for tests of rules.
 
 use super::route::{Decider, Guard, Judge, Next, Stage};
 use super::{Count, Facts, Mechanism, Side, Timelock};

@@ -1,4 +1,4 @@
-//! Continuous approval: one thing is in force, and another takes its place as soon as more approve of that.
+//! Continuous approval: the incumbent proposal is replaced as soon as another has more approval.
 
 use super::conviction::CONTINUOUS;
 use super::weight::Basis;

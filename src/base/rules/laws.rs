@@ -1,7 +1,7 @@
-//! What must hold of the rules whatever the numbers: scaling, splitting, monotone thresholds, the duality of veto and vote.
+//! Property tests of the rules: scaling, splitting, monotone thresholds, the duality of veto and vote.
 //!
-//! No source is needed for these and no table can replace them. A case is a list of holders with a weight and a stance, counted
-//! here the plain way; a rule that breaks a law is wrong, or the law's limits are stated as a test of their own.
+//! These need no source, and no table can replace them. A case lists holders with a weight and a stance, counted naively; a rule
+//! that violates a property is wrong, unless a separate test states the property's limits.
 
 use super::fixture::{quiet, ratio};
 use super::majority::Majority;

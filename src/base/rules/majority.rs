@@ -1,4 +1,4 @@
-//! Majorities: what carries a vote, and how far it stayed from that.
+//! Majority thresholds: whether a vote passes, and by what margin.
 
 use super::quorum::{Gap, QuorumBase};
 use super::{Count, Side};

@@ -1,7 +1,7 @@
-//! The constitution: what counts as a decision. Pure functions and state machines.
+//! Decision rules, as pure functions and state machines.
 //!
-//! Nothing here knows the world, rolls dice or does I/O. A rule gets the [`Facts`] of one question and answers with a
-//! [`Verdict`]; a [`route`] strings rules together and says where each ending leads. A rule is tested by calling it.
+//! Nothing here reads the world, draws random numbers or does I/O. A rule maps the [`Facts`] of one question to a [`Verdict`]; a
+//! [`route`] chains rules and defines where each outcome leads. Rules are tested by direct calls.
 //!
 //! Money and weight are integers and every threshold is compared exactly; each rule says which side a tie falls on.
 //!

@@ -1,4 +1,4 @@
-//! Optimistic review: silence passes.
+//! Optimistic review: a proposal passes unless objected to.
 
 use super::defect::{Defect, Flaw};
 use super::weight::{Basis, Curve};

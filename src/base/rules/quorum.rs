@@ -1,4 +1,4 @@
-//! How much must take part for a vote to count.
+//! Quorums: the participation needed for a valid vote.
 //!
 //! Which ballots count and how much of them is needed are two questions, and real systems mix the answers freely. The
 //! definition alone moves the share of votes that reach a result by factors (see [`crate::theory::active_vote`]).

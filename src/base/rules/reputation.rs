@@ -1,4 +1,4 @@
-//! Reputation: points for work that was delivered, which fade unless more is.
+//! Reputation: points earned for delivered work, which decay over time.
 
 use crate::text::{Prose, exact_part};
 use crate::units::{Money, Ratio, Ticks, Weight};

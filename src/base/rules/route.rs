@@ -1,4 +1,4 @@
-//! The life of a proposal between stages: which stage comes next.
+//! Routes: which stage a proposal enters next.
 //!
 //! ```text
 //!            +---------------- next stage whose guard holds ---------------+
@@ -9,8 +9,8 @@
 //!            +--------------------------(revise, at most n times)
 //! ```
 //!
-//! A stage marked `only_escalated` is never entered in order, only by an escalation that names it. A route does not know how
-//! often it was walked: two stages that escalate to each other go on for ever, and it is for the scenario to refuse them.
+//! A stage marked `only_escalated` is entered only by an escalation that names it. A route does not count visits: two stages
+//! that escalate to each other loop for ever, so the scenario must reject them.
 
 use super::{Facts, Mechanism, Verdict};
 use crate::units::{BodyId, Money, StageId, Ticks};

@@ -1,6 +1,6 @@
-//! What every rule of decision can say of itself, and the rules that a stage may have.
+//! The interface common to all decision rules, and the rules that a stage may have.
 //!
-//! A rule says what is special about it in its own file; what it does not say is what most rules would.
+//! Each rule overrides what is specific to it in its own file; the defaults suit most rules.
 
 use super::choice::Says;
 use super::delegation::liquid::Passing;

@@ -1,4 +1,4 @@
-//! A delay between a decision and its effect: fixed, or longer for as long as a protest lasts, and lost if too many leave meanwhile.
+//! Timelocks: a delay before a decision takes effect. It is fixed or extended by protest; the decision fails if too many leave.
 
 use super::weight::Basis;
 use super::{Article, Asks, Draft, Facts, Opening, Play, Resolve, Rule, Tempo, Verdict, Weighting};

@@ -1,4 +1,4 @@
-//! Quorums that follow turnout, and that grow with opposition, as those count them who have them.
+//! Quorums that adapt to turnout or grow with opposition, as real systems compute them.
 
 use crate::units::Ratio;
 

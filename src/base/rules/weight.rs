@@ -1,4 +1,4 @@
-//! How much a seat weighs.
+//! The voting weight of a seat.
 //!
 //! Weight is read once, when a stage opens, and is an integer: what a rule compares later has no rounding in it but that of
 //! curves, mixtures and caps, each of which rounds down to the unit of weight.

@@ -1,4 +1,4 @@
-//! Two rule sets that met different dice: how far their means are apart.
+//! The difference in means between two independent samples of runs.
 
 use super::{Error, Interval, Method, Paired, f_tail, mean, wilson};
 use crate::math;

@@ -1,8 +1,8 @@
-//! Which rows of a study have luck of their own.
+//! Identifies the independent sampling units of a crossed design.
 //!
-//! A sweep that crosses settings with worlds has as many independent rows as it has settings, or worlds, and not as it has rows: all
-//! settings of a world share its dice, and all worlds of a setting share what its other levers do. Whoever shuffles rows one by one finds
-//! an influence of inputs that have none.
+//! A sweep that crosses settings with worlds has only as many independent rows as settings, or worlds: the settings of a world
+//! share its random numbers, and the worlds of a setting share the effects of its other levers. Shuffling single rows finds
+//! effects of inputs that have none.
 //!
 //! # Source
 //! Owen, "The pigeonhole bootstrap" (2007).

@@ -1,4 +1,4 @@
-//! Many questions asked of the same runs: p values that keep their promise for all of them together.
+//! Holm's correction of p values for multiple comparisons.
 
 /// Holm's adjusted p values, in the order given.
 ///

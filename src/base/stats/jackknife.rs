@@ -1,4 +1,4 @@
-//! The interval of a number that is made of all runs together.
+//! Jackknife intervals for a statistic computed from all runs.
 
 use super::student::student_quantile;
 use super::{Interval, Method, mean};

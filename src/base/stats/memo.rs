@@ -1,4 +1,4 @@
-//! Answers that are asked for again and again: the same number of runs stands behind column after column.
+//! Memoises results that recur because many columns have the same number of runs.
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;

@@ -1,4 +1,4 @@
-//! Two rule sets under the same dice: the difference run by run, and how much the common dice helped.
+//! Paired differences between two rule sets under common random numbers, and the variance reduction gained.
 
 use super::{Error, Interval, Method, mean, sd};
 use crate::math;

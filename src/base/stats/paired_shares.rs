@@ -1,4 +1,4 @@
-//! Yes or no under two rule sets and the same dice: how far the two shares are apart.
+//! The difference between two paired proportions under common random numbers.
 
 use super::{Interval, Method, Paired, paired, wilson};
 use crate::math;

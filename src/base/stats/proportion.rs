@@ -1,4 +1,4 @@
-//! The interval of a proportion: how often something happens, from how often it was seen to happen.
+//! Confidence intervals for a proportion.
 
 use super::{Interval, Method};
 use crate::math;

@@ -1,4 +1,4 @@
-//! Quantiles, and how well a sample knows them.
+//! Sample quantiles and their intervals.
 
 use super::memo::Memo;
 use super::{Interval, Method};

@@ -1,4 +1,4 @@
-//! Several settings of a rule: which is best, and which cannot be told from it.
+//! Ranks settings: the best, and those not significantly worse.
 
 use super::{Interval, Kind, Paired, Summary};
 

@@ -1,4 +1,4 @@
-//! Student's distribution: how far the mean of a small sample strays, in units of its own estimated error.
+//! Student's t distribution, for the standardised mean of a small sample.
 
 use super::memo::Memo;
 use crate::math;

@@ -1,4 +1,4 @@
-//! Who reads in time. Attention is finite: what fills the agenda takes it from everything else.
+//! The probability of reading a proposal in time, when proposals compete for finite attention.
 
 use super::binomial;
 

@@ -1,4 +1,4 @@
-//! Ballots that split their power, as Snapshot counts them: in reals, which is why they are here and not among the rules.
+//! Split ballots as Snapshot counts them. They use real numbers, so they are not in `rules`.
 
 use crate::math;
 

@@ -1,4 +1,4 @@
-//! A deposit that can be run on.
+//! A model of bank runs.
 
 use crate::math;
 

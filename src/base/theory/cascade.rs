@@ -1,4 +1,4 @@
-//! Cascades: each joins once enough others have.
+//! Threshold cascades: each member joins once enough others have.
 
 use crate::math;
 

@@ -1,4 +1,4 @@
-//! Conviction: support that grows while it stays.
+//! Closed forms for conviction, which grows while support stays.
 
 use crate::math;
 use crate::units::Ratio;

@@ -1,4 +1,4 @@
-//! What a blocked proposal costs in time: it becomes a vote, or it is discussed and tried again.
+//! The delay of a blocked proposal that goes to a vote, or is discussed and retried.
 
 /// Mean course of a proposal through optimistic review and what follows a block.
 #[derive(Clone, Copy, Debug, PartialEq)]

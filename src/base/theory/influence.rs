@@ -1,4 +1,4 @@
-//! Whose first opinion counts how much, when everybody keeps averaging.
+//! The influence of each initial opinion under repeated averaging.
 
 use crate::math::fraction::Fraction;
 

@@ -1,7 +1,7 @@
-//! Closed forms and exact sums: what a rule must lead to when people are as simple as the textbook's.
+//! Closed forms and exact sums: the outcomes of rules under textbook assumptions about behaviour.
 //!
-//! Pure functions, one idea a file, each with its source. They are oracles for tests and bounds for explanations; rules
-//! that split votes, let support grow or match gifts count by them, too. Nothing here knows a scenario. Where a formula has no value it says `None`.
+//! Pure functions, one topic per file, each with its source and independent of scenarios. They are test oracles and bounds for
+//! explanations; split votes, conviction and matching also use them. An undefined result is `None`.
 
 pub mod active_vote;
 pub mod attention;

@@ -1,4 +1,4 @@
-//! Opinions that move only towards those near enough.
+//! Bounded-confidence opinion dynamics.
 
 use crate::units::gcd;
 use num_bigint::BigInt;

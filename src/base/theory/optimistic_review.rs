@@ -1,4 +1,4 @@
-//! How often silence passes: optimistic review by independent reviewers.
+//! The pass rate of optimistic review by independent reviewers.
 
 use super::poisson_binomial;
 use crate::units::Ratio;

@@ -1,4 +1,4 @@
-//! The weight that turns up when everybody decides alone: the sum of independent yes-or-no trials of unequal size.
+//! The distribution of turnout by weight: a sum of independent Bernoulli trials of unequal size.
 
 use std::collections::BTreeMap;
 

@@ -1,4 +1,4 @@
-//! Who acts when one is enough, or a few: volunteers, voters whose act must turn something, inspectors.
+//! Games in which one or a few must act: volunteers, pivotal voters, inspectors.
 
 use super::{binomial, crossing};
 use crate::math;

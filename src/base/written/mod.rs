@@ -1,5 +1,5 @@
-//! Quantities as people write them: `"2/3"`, `"7 days"`, `2_000`. Whatever reads them says what it expected, and they are written back in
-//! the same words.
+//! Parses and formats quantities as people write them: `"2/3"`, `"7 days"`, `2_000`. Errors state what was expected, and values
+//! are written back in the same notation.
 
 pub mod number;
 pub mod share;

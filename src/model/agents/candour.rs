@@ -1,4 +1,4 @@
-//! Whether somebody who sees a theft that others let pass tells them.
+//! Whether a member who notices a theft discloses it to the others.
 
 use super::opinion::is_blatant;
 use crate::world::{Intent, Matter, View};

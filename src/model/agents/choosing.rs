@@ -1,5 +1,4 @@
-//! One ballot over all that waits: whoever has read some of it compares what it has read. It names what it wants, and nothing that
-//! it does not; what it has not read it does not know.
+//! Fills in one ballot over all waiting proposals. A member compares only those it has read, and names only those it wants.
 //!
 #![doc = include_str!("../odd/choices.md")]
 

@@ -1,4 +1,4 @@
-//! Whom electors vote for, and when they want somebody else: they know what candidates stand for, and how they feel themselves.
+//! How electors vote and recall, based on candidates' positions and their own satisfaction.
 //!
 #![doc = include_str!("../odd/elections.md")]
 

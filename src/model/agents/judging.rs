@@ -1,4 +1,4 @@
-//! Whether the grounds of an objection are given: each judge looks at that part of its own opinion.
+//! How judges rule on an objection: each checks its ground against that part of its own opinion.
 
 use super::Opinion;
 use crate::world::{Hearing, Intent, View};

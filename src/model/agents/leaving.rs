@@ -1,4 +1,4 @@
-//! Whether to stay: a party gives notice when its level falls below its own threshold, and takes it back when it rises again.
+//! Exit decisions: a member gives notice when its satisfaction falls below its threshold, and retracts it on recovery.
 
 use crate::world::{Intent, View};
 

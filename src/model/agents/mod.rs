@@ -1,4 +1,4 @@
-//! Behaviour. Agents read a [`View`] and write [`Intent`]s; they see the same morning, whatever the order they are asked in.
+//! Agent behaviour. Agents read a [`View`] and write [`Intent`]s; all see the same state, in whatever order they act.
 //!
 //! An agent never learns the name of a rule, the truth about a proposal, or another's plan: the view has no such thing.
 //!

@@ -1,4 +1,4 @@
-//! What a party thinks of a proposal that it has read, part by part.
+//! A member's opinion of a proposal that it has read, by component.
 //!
 #![doc = include_str!("../odd/judgement.md")]
 

@@ -1,4 +1,4 @@
-//! What a party does with an idea: it brings forward what it likes itself, which is where honest harm comes from.
+//! Whether a member submits an idea. It submits what it likes, so honest proposals can be harmful.
 
 use super::Opinion;
 use crate::world::{Idea, View};

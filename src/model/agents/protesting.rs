@@ -1,4 +1,4 @@
-//! Whether to protest: a party joins when it is nearly past its patience, and stops when it is no longer.
+//! Protest decisions: a member protests while its patience is nearly exhausted.
 
 use crate::world::{Intent, View};
 

@@ -1,4 +1,4 @@
-//! What a party does with a proposal that it has read: sincere ballots and objections.
+//! A member's response to a proposal that it has read: sincere ballots and objections.
 
 use super::Opinion;
 use crate::event::Ballot;

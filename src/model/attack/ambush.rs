@@ -1,4 +1,4 @@
-//! Ambush: asking on the morning of a meeting that honest members are known to miss, and coming in full strength.
+//! Ambush attack: proposing just before a meeting that honest members will miss, and attending in full strength.
 //!
 //! * Price: the requests that are not made on other days.
 //! * Needs: a first stage at a meeting, and an insider in that body: only members hear who has sent apologies (`prices.apologies`).

@@ -1,4 +1,4 @@
-//! Backing off: feeling for what people let pass.
+//! Back-off attack: probing for how much members let pass.
 //!
 //! * Price: what is not kept.
 //! * Needs: a move that asks for money.

@@ -1,4 +1,4 @@
-//! Staying below a limit: as much as can be had without the stage that would look closer. It follows the limit when that is moved.
+//! Below-limit attack: asking for the most that avoids a stricter stage. The amount follows the limit if that changes.
 //!
 //! * Price: `prices.request` for each request.
 //! * Needs: a stage that applies only above some cost.

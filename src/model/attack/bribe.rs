@@ -1,4 +1,4 @@
-//! Bribery: an offer with each dishonest request. Whoever takes it is behind that one request; whoever refuses may tell others.
+//! Bribery attack: an offer with each dishonest proposal. Takers support that proposal; those who decline may disclose it.
 //!
 //! * Price: what is offered, to each who takes it. A member wants its own price (`prices.bribe`) and its part of the loss; a promise
 //!   is worth as much to it as requests have succeeded so far.

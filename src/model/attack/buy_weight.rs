@@ -1,4 +1,4 @@
-//! Bought weight: tokens for the insiders, which they may sell again.
+//! Vote-buying attack: the insiders buy tokens, and may sell them again.
 //!
 //! * Price: `prices.token`, more the more is bought (`prices.impact`). A sale brings less for the same reason, and less by the share
 //!   of the money that has been stolen.

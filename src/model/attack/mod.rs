@@ -1,8 +1,8 @@
-//! The adversary: what it does and when, from a plan. It sees what a member would see, a [`Lookout`], and rolls no dice of its own.
+//! The adversary's moves, driven by a plan. It sees what a member would, a [`Lookout`], and draws no random numbers.
 //!
-//! A move computes [`Scheme`]s; the world carries them out through the insiders, by the same routes as everybody's proposals, at the
-//! scenario's `[prices]`, and only as far as the budget goes. A new move is a file and its lines here: it tells a search itself where to
-//! begin and which of its numbers to turn.
+//! A move computes [`Scheme`]s; the world executes them through the insiders, by the ordinary routes, at the scenario's
+//! `[prices]` and within the budget. A new move needs a file and its entries here; it gives the attack search its own starting
+//! values and parameters to vary.
 //!
 //! ```text
 //!   turn of one move --> request --> shaped, or held back, by every move --> loans --> submitted --> bribes

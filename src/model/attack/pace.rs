@@ -1,4 +1,4 @@
-//! Pacing: a request that only joins a queue has cost as much as one that is decided.
+//! Pacing: holding proposals back, since a queued one costs as much as a decided one.
 //!
 //! * Price: the requests that are not made.
 //! * Needs: a move that asks for money.

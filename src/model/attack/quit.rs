@@ -1,4 +1,4 @@
-//! Quitting: asking has a price, so there is a time to stop.
+//! Quitting: the adversary stops, because each proposal has a price.
 //!
 //! * Price: the requests that are not made.
 //! * Needs: a move that asks for money.

@@ -1,4 +1,4 @@
-//! What the adversary sees, and what it can have done.
+//! What the adversary observes, and the actions it can order.
 
 use folkmoot_base::units::{BodyId, Clock, Money, Ratio, Tick, Weight};
 use folkmoot_base::written::Length;

@@ -1,4 +1,4 @@
-//! Self-dealing: a hollow package under a cover of cost.
+//! Self-dealing: an inflated proposal disguised as real cost.
 //!
 //! * Price: `prices.request` for each request.
 //! * Needs: an insider who may bring this kind of decision.

@@ -1,4 +1,4 @@
-//! What a move and a search for attacks tell each other, so that a new move is tried without a line in the search.
+//! The interface between moves and the attack search, so that a new move needs no change to the search.
 
 use super::Pick;
 use folkmoot_base::text;

@@ -1,4 +1,4 @@
-//! Splitting: one large theft as many requests on one day, each of which draws less attention and has luck of its own.
+//! Splitting: one large theft as many proposals on one day, each drawing less attention and its own random numbers.
 //!
 //! * Price: `prices.request` for each request.
 //! * Needs: an insider who may bring this kind of decision.

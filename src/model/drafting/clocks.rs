@@ -1,4 +1,4 @@
-//! Clocks and meetings that do not fit each other.
+//! Finds time limits and meeting schedules that conflict.
 
 use super::stage_context::StageContext;
 use super::{RARE, meets_path, percent};

@@ -1,5 +1,5 @@
-//! One seat that passes or stops everything, where that follows from weights and shares. A rule that names one person, counts heads
-//! or asks for everybody says so itself.
+//! Finds a seat whose weight lets it pass or block everything. Rules that name one person, count heads or need unanimity are
+//! explicit about this already.
 
 use super::stage_context::{SeatHolder, StageContext};
 use super::{amended, percent};

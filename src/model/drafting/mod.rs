@@ -1,16 +1,16 @@
-//! Drafting errors: what a careful lawyer would mark in a rule set that can be run. [`Scenario::review`] asks for them.
+//! Finds drafting errors in a valid rule set, for [`Scenario::review`].
 //!
 //! ```text
 //!   the text                  limits, clocks and meetings, stages that no way leads to
 //!   the seats as runs begin   recusal, weights, a seat that decides alone
-//!   trial runs                who reads and who votes in time, and when the money ends
+//!   pilot runs                who reads and who votes in time, and when the money ends
 //! ```
 //!
-//! What costs nothing to find is told whenever a scenario is read. Nothing here is called then: sweeps read thousands.
+//! Cheap checks run whenever a scenario is loaded. These do not, because sweeps load thousands.
 //!
 //! # Why
-//! Turnout is counted in the engine, and not worked out beside it. It follows from what else lies on a desk, what was read in an
-//! earlier stage, how much is at stake and who speaks for whom: a formula would be a second model, and disagree with the first.
+//! Turnout is measured in the engine. It depends on reading queues, earlier stages, the stakes and delegation: a formula would
+//! be a second model, and disagree with the first.
 
 mod clocks;
 mod decisive;

@@ -1,4 +1,4 @@
-//! Money that ends before the horizon.
+//! Warns when the money runs out before the horizon.
 
 use super::RARE;
 use super::pilot::Observations;

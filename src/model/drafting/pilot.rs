@@ -1,5 +1,5 @@
-//! Trial runs: the first replicates of a scenario, watched for who takes part. Their work is counted, not timed, so that every machine
-//! says the same.
+//! Pilot runs: measures participation in a scenario's first replicates. Work is counted, not timed, so that every machine gives
+//! the same result.
 
 use super::stage_context::StageContext;
 use crate::engine::Simulation;

@@ -1,4 +1,4 @@
-//! Teams, meetings and stages that are asked for more than they can do.
+//! Finds overloaded teams, meetings and stages.
 
 use super::pilot::{FEWEST, Observations, StageSample};
 use super::stage_context::StageContext;

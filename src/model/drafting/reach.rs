@@ -1,5 +1,5 @@
-//! Stages that nothing comes to: no way leads there, nothing costs what they are for, or nobody proposes. And what a route
-//! takes no notice of: a limit, or a no.
+//! Finds unused stages (no path, no proposal in their cost range, or no proposer), and limits or rejections that a route
+//! ignores.
 
 use super::pilot::{Observations, Pilot};
 use crate::control::{CostBand, bands};

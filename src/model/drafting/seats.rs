@@ -1,4 +1,4 @@
-//! What the seats that really have a say can never do: those who are elected or drawn, without the proposer, with what they hold.
+//! Finds outcomes that the effective seats can never reach, given elections, draws, recusal and holdings.
 
 use super::stage_context::{SeatHolder, StageContext};
 use crate::scenario::{Body, Source};

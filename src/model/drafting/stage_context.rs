@@ -1,4 +1,4 @@
-//! A stage before one body, and what its rule says when some of the seats act together.
+//! A stage with its body, and the rule's verdict when some seats act together.
 
 use crate::scenario::{Body, Length, Scenario};
 use crate::world::World;

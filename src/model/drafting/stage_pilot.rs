@@ -1,7 +1,7 @@
-//! Trials of a stage that runs seldom come to: it is for rare or large decisions, for appeals, or behind one that lets nothing pass.
+//! Pilot runs for a rarely reached stage: one for rare or large decisions or appeals, or after a stage that passes nothing.
 //!
-//! Proposals take the shortest way to it, however the stages on that way end, so that what is read there stays read. They come one
-//! at a time and are never paid for: a trial must not crowd the desks or empty the purse, and then blame the rule.
+//! Proposals take the shortest path to it, whatever the earlier outcomes, and what is read on the way stays read. They arrive
+//! singly and are never paid, so that the pilot does not fill reading queues or drain the treasury.
 
 use super::pilot::Observations;
 use super::reach::ways;

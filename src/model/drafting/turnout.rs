@@ -1,4 +1,4 @@
-//! What too few read, or too few vote on, as trial runs show it.
+//! Finds stages with too few readers or voters in pilot runs.
 
 use super::pilot::{FEWEST, Observations, Pilot, StageSample};
 use super::stage_context::StageContext;

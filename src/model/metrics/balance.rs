@@ -1,4 +1,4 @@
-//! Balance of power between groups, and how few can do everything alone.
+//! Metrics of the balance of power between groups, and of how few can decide alone.
 
 use super::{Better, Metric, Topic, Unit, Value};
 

@@ -1,4 +1,4 @@
-//! Which groups can stop every piece of work alone, read off the rules and the seats.
+//! Finds the groups that can block all work alone, from the rules and seats.
 //!
 //! A group may object, vote no or stay away, in each stage anew; everybody else takes part and wants the proposal. Where others
 //! judge objections, an objection by will alone does not stand.

@@ -1,4 +1,4 @@
-//! Families with a column per group: satisfaction, weight, dependency, power before and while acting, departures.
+//! Per-group metrics: satisfaction, weight, dependency, a priori and observed power, departures.
 
 use super::{Better, Family, Topic, Unit, Value};
 

@@ -1,4 +1,4 @@
-//! Families with a column per kind of decision: how long it takes, and how often it is decided.
+//! Metrics per kind of decision: its duration, and how often it is decided.
 
 use super::throughput::{LATELY_DAYS, delays, median};
 use super::{Better, Family, Topic, Unit, Value};

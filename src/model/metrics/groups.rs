@@ -1,4 +1,4 @@
-//! What a record knows of each group: how its members are, who depends on it, who left, how often it was decisive.
+//! Per-group records: satisfaction, dependency, departures, and how often the group was decisive.
 
 use super::Pivots;
 use crate::event::Event;

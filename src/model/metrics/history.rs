@@ -1,4 +1,4 @@
-//! What is remembered of a proposal: when it came and went, and what it was worth.
+//! The record of one proposal: when it opened and closed, and its worth.
 
 use crate::event::Outcome;
 use folkmoot_base::units::{KindId, Tick};

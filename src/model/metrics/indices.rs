@@ -1,4 +1,4 @@
-//! Power at rest of single parties: what the rules alone let them turn.
+//! A priori power indices of individual members.
 
 use super::{Better, Metric, Topic, Unit, Value};
 

@@ -1,5 +1,5 @@
-//! What is measured. One literal per metric, or per family of metrics with a column per group or kind: a CSV column, an axis,
-//! a line of the glossary and of `folkmoot metrics` follow.
+//! Metrics. Each metric, or family with a column per group or kind, is one literal, from which its CSV column, axis, glossary
+//! entry and line in `folkmoot metrics` are derived.
 //!
 //! A metric reads a [`Record`], which reads events and columns. It never changes a run. Absent is `None`, never 0.
 

@@ -1,4 +1,4 @@
-//! Money, exit and trust: how long the money lasts, who leaves with it, how everybody is.
+//! Metrics of money, exit and trust: how long funds last, who withdraws them, and satisfaction.
 
 use super::{Better, Metric, Record, Topic, Unit, Value};
 use folkmoot_base::units::{Tick, share_of};

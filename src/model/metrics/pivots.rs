@@ -1,4 +1,4 @@
-//! In how many decisions a party, or a group, had a part that can come up at several of its stages: a decision counts once.
+//! Counts the decisions in which a member or group had a role, once per decision even across several stages.
 
 use crate::scenario::Scenario;
 use folkmoot_base::rules::Stage;

@@ -1,4 +1,4 @@
-//! Where the money is: what was promised, paid in, promised on, spent, taken along and taken away.
+//! Treasury metrics: money pledged, paid in, committed, spent, withdrawn and diverted.
 //!
 //! What was paid in is uncommitted, committed, spent, withdrawn or diverted. Without anybody who pledges there is no treasury, and
 //! none of this has a value.

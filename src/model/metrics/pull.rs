@@ -1,5 +1,5 @@
-//! How far the funder who promised most draws the course to itself by being able to leave: the run against its twin, under the same
-//! dice, in which nobody leans.
+//! Measures how far the largest funder's option to leave shifts the organisation's position, against a twin run with common
+//! random numbers and no funder influence.
 
 use crate::world::World;
 use folkmoot_base::units::distance_squared;

@@ -1,4 +1,4 @@
-//! Both errors, and the quality of decisions: harm that passed, good that was stopped.
+//! Metrics of decision quality: harmful proposals passed, and good ones stopped.
 //!
 //! Harm and good are judged by the worth at submission, which no agent ever sees.
 

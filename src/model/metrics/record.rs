@@ -1,4 +1,4 @@
-//! What a metric may look at: the story of one run, condensed while it happens.
+//! The record that metrics read: a summary of one run, built as it proceeds.
 //!
 //! A record reads events and columns after each tick and never touches the run. It is as long as the list of proposals.
 

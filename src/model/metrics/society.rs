@@ -1,4 +1,4 @@
-//! The part of a record that is about people and money: who was decisive, who left, what was taken, how everybody is.
+//! The part of a record about members and money: who was decisive, who left, what was taken, and satisfaction.
 
 use super::Pivots;
 use crate::event::Event;

@@ -1,4 +1,4 @@
-//! What each rule did: for every stage of every kind what came in, how it ended and why, how long it stayed, and who turned it.
+//! Statistics for each stage of each kind: entries, outcomes and their reasons, duration, and who was decisive.
 //!
 //! A proposal counts each time that it enters a stage after the warm-up: one that is revised or appealed comes in again, one that is
 //! handed to a successor in office does not. All numbers are whole, so that their sums over runs are exact in any order.

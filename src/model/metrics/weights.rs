@@ -1,4 +1,4 @@
-//! Voting weight in the stage that matters most: how concentrated it is, who holds it, and what it can do at rest.
+//! Metrics of voting weight in the main stage: its concentration, its holders and their a priori power.
 //!
 //! Weights change only when somebody leaves or buys; they are looked at where somebody asks, not every tick. Those count who hold a
 //! seat then: neither who has left nor who was not elected. What the rule makes of them is read in [`folkmoot_base::power::at_rest`].

@@ -1,4 +1,4 @@
-//! The tables of a description: every parameter with its value, meaning and warrant.
+//! The tables of the ODD description: every parameter with its value, meaning and source.
 
 use crate::markdown::{code, literal};
 use crate::scenario::{MECHANISMS, Scenario, Stipulation, Term, Warrant};

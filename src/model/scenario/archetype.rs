@@ -1,4 +1,4 @@
-//! Kinds of party and what they are like unless a scenario says otherwise.
+//! Member archetypes and their default traits.
 //!
 //! All numbers are **assumed**: no source measures them. Vary them in a sensitivity analysis before relying on them.
 

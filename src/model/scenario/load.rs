@@ -1,4 +1,4 @@
-//! From a file to a scenario, step by step.
+//! The steps that load a scenario from a file.
 
 use super::document::Document;
 use super::file::{AdversaryFile, ScenarioFile};

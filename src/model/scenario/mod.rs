@@ -1,7 +1,7 @@
-//! What a run is told: the scenario, valid by construction.
+//! The scenario: the input of a run, valid by construction.
 //!
-//! This file is what the scenario *means*: units are resolved, names are ids, defaults are filled in, nothing is left to check.
-//! How it is written, and where it is wrong, is the business of the other files here.
+//! This file defines the resolved form: units are converted, names are ids, defaults are filled in and all checks are done. The
+//! submodules handle syntax and errors.
 
 mod archetype;
 mod diagnostics;

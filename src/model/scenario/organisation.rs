@@ -1,5 +1,5 @@
-//! What a scenario says of money, trust, exit and the adversary. The tables that a file has are the ones that a run reads; where they name
-//! somebody or something, it is an id by then.
+//! The resolved settings for money, trust, exit and the adversary. A run reads the same tables as the file has, with names
+//! replaced by ids.
 
 use super::file::{Length, NonNegative, Number, with_defaults};
 use crate::attack::Move;

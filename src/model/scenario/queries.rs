@@ -1,4 +1,4 @@
-//! What others ask of a scenario, worked out of what it says.
+//! Queries derived from a resolved scenario.
 
 use super::Scenario;
 use folkmoot_base::math;

@@ -1,4 +1,4 @@
-//! How a stage is announced, and why it ended as it did.
+//! Sentences that announce a stage and explain its outcome.
 
 use super::tally::Tally;
 use super::weight::WeightWords;

@@ -1,4 +1,4 @@
-//! An event for programs: its name and its parts, by name and number. Keys are only ever added.
+//! Machine-readable events: a name and named fields. Keys are only ever added.
 
 use super::moment;
 use super::names::Names;

@@ -1,15 +1,15 @@
-//! A run told in plain sentences: pure functions from events and read-only columns to words, for people and for programs.
+//! Narrates a run: pure functions from events and read-only columns to text, for people and for programs.
 //!
 //! ```text
 //!   events of a tick --> strands (by proposal, like with like) --> sentences --> lines of a day
 //!                  \--> tallies (what happened in a stage)   -----^        \--> facts (JSON)
 //! ```
 //!
-//! A story knows the truth that agents do not: whether a proposal serves the purpose. Listening changes no run.
+//! Unlike agents, a story knows whether a proposal serves the purpose. Narration never changes a run.
 //!
 //! # Why
-//! A room of its own: events remember and never say what they mean, metrics read numbers, the command line only prints. Both
-//! `trace` and the comparison of rule sets tell stories, so neither can own them.
+//! This is a separate module because events do not interpret, metrics read numbers and the command line only prints. Both
+//! `trace` and the comparison of rule sets narrate, so neither can own it.
 
 pub mod constitution;
 pub mod control;

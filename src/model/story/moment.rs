@@ -1,4 +1,4 @@
-//! The events of a day, gathered: those about one proposal belong together, and where many do the same it is said once.
+//! Groups a day's events by proposal, and merges the same action by several members.
 //!
 //! ```text
 //!   Read(a, p) Read(b, p) Objected(a, p) Read(c, q)   ->   p: [Read by a, b] [Objected a]   q: [Read by c]

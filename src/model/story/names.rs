@@ -1,4 +1,4 @@
-//! Who and what, by the names that the scenario gives.
+//! Display names, taken from the scenario.
 //!
 //! A proposal is called by its source and which of the source's ideas it is, from 1: `gardens-7` is the seventh idea of `gardens`
 //! under every rule set, whatever was kept back and whatever else was submitted.

@@ -1,4 +1,4 @@
-//! What one party does: day by day, and in all.
+//! Narrates one member's actions, by day and in total.
 
 use super::sentence::Scene;
 use super::words::{self, counted, money};

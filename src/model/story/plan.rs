@@ -1,4 +1,4 @@
-//! The adversary's plan in words, which each move has of itself.
+//! Describes the adversary's plan, using each move's own text.
 
 use super::words::{count, money, weight};
 use crate::attack::{Move, Wording};

@@ -1,4 +1,4 @@
-//! How most of the money is decided, in a few sentences: what somebody who votes on a rule set has to know of it.
+//! Summarises how most of the money is decided, for somebody who votes on a rule set.
 
 use super::words::{count, counted, length, list, money, weight};
 use crate::scenario::{Meetings, Scenario, Source, thousands_apart};

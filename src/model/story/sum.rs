@@ -1,4 +1,4 @@
-//! What a run, or a proposal, comes to: the last lines of a story, read off the columns.
+//! The closing summary of a run or proposal, read from the columns.
 
 use super::names::Names;
 use super::sentence::Scene;

@@ -1,4 +1,4 @@
-//! What has happened to a proposal in the stage that it is in: enough to say why the stage ended as it did.
+//! Tracks a proposal's events in its current stage, to explain the outcome.
 
 use crate::event::Event;
 use crate::world::Closing;

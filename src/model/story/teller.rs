@@ -1,4 +1,4 @@
-//! Who listens to a run and tells it: all of it in brief, or one proposal or one party in full.
+//! The narrator: reports a whole run in brief, or one proposal or member in full.
 
 use super::moment::{self, Moment, Strand, strands};
 use super::names::Names;

@@ -1,4 +1,4 @@
-//! What stands behind the heads: told where a rule counts what ballots weigh, and not all weigh alike.
+//! Reports the weight of ballots where a rule counts weight and weights differ.
 
 use super::ending::heads;
 use super::tally::Tally;

@@ -1,4 +1,4 @@
-//! Numbers, names and the enums of a run as a sentence says them.
+//! Formats numbers, names and enums for use in sentences.
 
 use crate::event::Outcome;
 use crate::event::{Means, Reason};

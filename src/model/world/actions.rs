@@ -1,4 +1,4 @@
-//! The one place where what agents want becomes what has happened.
+//! The only place where agents' intents are applied to the world.
 
 use super::World;
 use crate::event::{Ballot, Event};

@@ -1,4 +1,4 @@
-//! The world before the first tick: people, trust, seats, teams and money of one replicate.
+//! Builds the initial state of one run: members, trust, seats, teams and money.
 //!
 #![doc = include_str!("../odd/initialisation.md")]
 

@@ -1,4 +1,4 @@
-//! What must hold after every tick, in release too.
+//! Invariants checked after every tick, in release builds too.
 
 use super::World;
 use crate::world::work::cells::{MOTIVATION, Team};

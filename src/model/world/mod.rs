@@ -1,17 +1,17 @@
-//! The state of a run, in columns. Only this module writes them; everybody else reads slices.
+//! The state of a run, in columns. Only this module writes them; others read slices.
 //!
-//! Each part of [`World`] has an owner: the file that its type is named from below. Its fields are private there, so the compiler says
-//! who writes them; other files ask through its methods. New state gets an owner, too.
+//! Each part of [`World`], new ones included, has private fields that only the file defining its type can write.
 //!
-//! The books that all keep together are open to every file here:
+//! The subfolders are `members` (traits, seats, exits), `attention` (reading, meetings), `decisions` (proposals, stages),
+//! `money` (treasury, payments, stakes), `work` (cells, position) and `adversary` (attacks, capture). All files share:
 //!
 //! ```text
-//!  parties    who                              standings  where each open proposal stands: its sitting, its readers
+//!  parties    the members                      states     each open proposal's stage and readers
 //!  proposals  every proposal ever submitted    fresh      who may act today
 //!  events     what has happened today
 //! ```
 //!
-//! So are the public numbers of a [`Team`], and the calendar on the desk, which `loners` works with.
+//! Also shared are the public fields of a [`Team`], and the `ReadSchedule`, which `independent_readers` uses.
 //!
 //! Readers outside get `&World`; agents get a [`View`], which hides the truth.
 //!

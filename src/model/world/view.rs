@@ -1,4 +1,4 @@
-//! What an actor may know. Agents get a [`View`] and nothing else: no truth, no rule's name, nobody's plan.
+//! An agent's [`View`] of the world. It hides the truth, the names of rules and others' plans.
 
 use super::{Hearing, Judging, Parties, World};
 use crate::scenario::Group;

@@ -1,5 +1,5 @@
-//! Indices of a compound game from random coalitions and orders, with 95 % intervals. Members of a group who have the same say are
-//! pooled, so that equals come out equal; a group has an interval of its own.
+//! Sampled power indices of a compound game, from random coalitions and orders, with 95 % intervals. Equivalent members of a
+//! group are pooled, so they get equal indices; a group has its own interval.
 
 use super::hurdle::Lot;
 use super::{Compound, Indices, PowerTable, minus, plus};

@@ -1,4 +1,4 @@
-//! One stage of a compound game: how it ends for a coalition. The stage itself is asked; no threshold is written down twice.
+//! The outcome of one stage of a compound game for a coalition. It calls the stage's rule, so no threshold is duplicated.
 
 use super::Say;
 use crate::math;

@@ -1,5 +1,5 @@
-//! A whole route as one game: a coalition carries a proposal if it leaves the route accepted while all others refuse and object, and
-//! stops it if all others together cannot carry it. The players are parties: all seats of one act together.
+//! A route as one compound game. A coalition carries a proposal if it is accepted while all others vote no and object, and stops
+//! it if all others together cannot carry it. The players are members: all seats of a member act together.
 //!
 //! ```text
 //!   route, cost, who sits where -- hurdle --> Compound --+-- smallest   who can carry, who can stop

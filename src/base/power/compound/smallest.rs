@@ -1,4 +1,4 @@
-//! The smallest coalition that carries, or stops: a greedy guess, then branch and bound for as long as a blink takes.
+//! Finds the smallest winning or blocking coalition: a greedy guess, then a brief branch-and-bound search.
 //!
 //! Players stand in chains, in which each has at least the say of the next in every stage. Of a chain only the first so many are worth
 //! taking, so that a body of any size under one weighting is a single choice.

@@ -1,3 +1,3 @@
-//! Votes in the hands of others.
+//! Vote delegation.
 
 pub mod liquid;

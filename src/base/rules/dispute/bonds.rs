@@ -1,4 +1,4 @@
-//! Reality.eth: every answer needs twice the bond of the one before, and the last one stands.
+//! Reality.eth bond escalation: each answer doubles the previous bond, and the last answer wins.
 
 /// An answer with its bond.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

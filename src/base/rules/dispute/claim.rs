@@ -1,4 +1,4 @@
-//! A claim with money behind it: what is proposed stands unless somebody stakes money against it.
+//! Bonded claims: a proposal passes unless somebody stakes money against it.
 //!
 //! ```text
 //!   claim, bond B ---- stands for the window ----> passes
@@ -10,7 +10,7 @@
 //!   the claim stands anew, and so on
 //! ```
 //!
-//! What blocks may lead to whoever is to know: an oracle, a jury. Then bonds wait for what that one says.
+//! A blocked claim may escalate to an oracle or a jury. The bonds are then held until its ruling.
 
 use super::bonds::{self, Answer};
 use crate::rules::draft::nothing;

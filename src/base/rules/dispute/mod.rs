@@ -1,4 +1,4 @@
-//! What is claimed stands unless somebody stakes money against it.
+//! Dispute rules: a claim is upheld unless somebody stakes money against it.
 
 pub mod bonds;
 pub mod claim;

@@ -1,4 +1,4 @@
-//! The five states and one transition for each call.
+//! The dual governance state machine: five states, one transition per call.
 
 use super::Config;
 

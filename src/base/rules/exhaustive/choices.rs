@@ -1,4 +1,4 @@
-//! Choices among two or three proposals: everything that three ballots of different weight can say, under every form of ballot.
+//! Exhaustive tests of choices among two or three proposals: three ballots of different weight, in every ballot format.
 
 use crate::rules::choice::{Choice, Form, Mark, Slate};
 use crate::rules::{Asks, Rule};

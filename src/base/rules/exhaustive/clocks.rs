@@ -1,4 +1,4 @@
-//! What waits for a clock: timelocks; and the hat, which waits for nobody.
+//! Exhaustive tests of timelocks and continuous approval (`hat`).
 
 use crate::rules::fixture::{ballots, quiet, ratio, seats};
 use crate::rules::hat::Hat;

@@ -1,4 +1,4 @@
-//! Councils of committees: three groups of two seats, everything that they can say in any order.
+//! Exhaustive tests of councils of committees: three groups of two seats, acting in any order.
 
 use crate::rules::fixture::{ballots, quiet, seats};
 use crate::rules::{Council, Facts, GroupFacts, Rule, Verdict};

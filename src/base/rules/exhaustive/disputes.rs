@@ -1,4 +1,4 @@
-//! Disputes: bonds that double, and what jurors share.
+//! Exhaustive tests of doubling bonds and juror payouts.
 
 use super::explore;
 use crate::rules::dispute::bonds::{Answer, pay_out};

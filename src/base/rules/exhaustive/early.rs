@@ -1,4 +1,4 @@
-//! An early verdict equals the final verdict under every way in which the members could still act.
+//! Exhaustive tests that an early verdict equals the final one, however the members could still act.
 //!
 //! Three members of unequal weight, every state of their ballots, and every combination of the options of each rule that has a
 //! deadline to wait for.

@@ -1,4 +1,4 @@
-//! Leaving: in whatever order and number members go, nobody gets what belongs to those who stay.
+//! Exhaustive tests of exits: in any order and number, leavers never get what belongs to those who stay.
 
 use super::explore;
 use crate::rules::exit::{self, Exit, PaidOut, Window, part_of};

@@ -1,12 +1,12 @@
-//! Every path of the small machines: all that a few accounts can do at all moments, one after the other, until nothing new is
-//! found. No state that ends is left, nothing is stuck, and the delays that are documented hold on every path.
+//! Exhaustive tests of the rules' state machines: every action of a few accounts at every moment, until no new state is found.
+//! Terminal states are never left, nothing deadlocks, and documented delays hold on every path.
 //!
 //! | machine | where |
 //! |---|---|
 //! | dual governance, its signalling and its way back | [`protest`] |
 //! | votes with what ends them early or late, councils, consent, one member's word, optimistic review, conviction | [`questions`] |
 //! | verdicts before the deadline, under every way in which the other members could still act | [`early`] |
-//! | timelocks and retention, the approval hat | [`clocks`] |
+//! | timelocks and retention, continuous approval | [`clocks`] |
 //! | routes: stages strung together | [`routes`] |
 //! | bonds that double, what jurors share | [`disputes`] |
 //! | councils of committees | [`committees`] |

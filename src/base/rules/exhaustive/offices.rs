@@ -1,4 +1,4 @@
-//! Offices: elections one after the other, and recalls between them.
+//! Exhaustive tests of successive elections and the recalls between them.
 
 use super::explore;
 use crate::rules::election::{Ballot, Election, Recall, elect};

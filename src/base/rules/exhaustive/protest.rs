@@ -1,4 +1,4 @@
-//! Dual governance: however a protest rises and falls, it ends within its bounds.
+//! Exhaustive tests of dual governance: every protest ends within its bounds.
 
 use super::explore;
 use crate::rules::dual_governance::machine::{Machine, State as Guard};

@@ -1,7 +1,6 @@
-//! Questions that a body is asked: three seats, everything that they can say on every day, and what the rule makes of it.
+//! Exhaustive tests of the rules that put a question to a body: three seats, every action on every day.
 //!
-//! A day: seats may speak, in the evening the rule notes what it must remember, and the next morning time has passed. A question
-//! that the rule has answered is not asked again, so a path ends there.
+//! Each day seats may act, the rule updates its state, and time advances. A path ends when the rule reaches a verdict.
 
 use super::explore;
 use crate::rules::deadline::{Early, Late};

@@ -1,4 +1,4 @@
-//! Routes: two stages and an appeal, with every ending leading everywhere that a scenario may send it.
+//! Exhaustive tests of routes: two stages and an appeal, with every permitted transition.
 
 use super::explore;
 use crate::rules::fixture::stage;

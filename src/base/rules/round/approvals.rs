@@ -1,4 +1,4 @@
-//! Rounds by approvals, or by scores: the best first, as long as it fits. Of equals the oldest comes first.
+//! Funds proposals greedily by approvals or scores while the budget lasts. Ties go to the oldest.
 
 use super::super::Count;
 use super::Table;

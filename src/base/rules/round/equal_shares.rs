@@ -1,4 +1,4 @@
-//! The method of equal shares: everybody has a part of the budget, and those who approve of a thing pay for it together.
+//! The method of equal shares: each voter has a part of the budget, and a proposal's supporters pay for it together.
 
 use super::super::wide::Wide;
 use super::Table;

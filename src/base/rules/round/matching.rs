@@ -1,4 +1,4 @@
-//! Rounds by matching: gifts are matched by the square of the sum of their roots.
+//! Quadratic funding rounds: gifts are matched by the square of the sum of their roots.
 
 use super::Table;
 use crate::units::{Money, Ratio, Weight};

@@ -1,4 +1,4 @@
-//! Rounds: proposals wait for a day on which they are decided together, within a budget.
+//! Funding rounds: proposals are decided together on a set day, within a budget.
 //!
 //! ```text
 //!   proposals -> open -> open -> the round ends -> supported and within the budget: passed

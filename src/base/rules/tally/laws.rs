@@ -1,5 +1,4 @@
-//! What must hold of counts of ballots whatever the ballots: nobody's name and no choice's number counts, weight is neither made
-//! nor lost, and where a rule is monotone more support does no harm.
+//! Property tests of tallies: anonymity, neutrality, conservation of weight and, where a rule has it, monotonicity.
 
 use super::snapshot::{add_up, last_round};
 use crate::rules::delegation::liquid::{Passing, follow};

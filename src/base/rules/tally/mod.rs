@@ -1,4 +1,4 @@
-//! Counts of ballots as real systems make them: what is compared with what, and which side a tie falls on.
+//! Ballot tallies as real systems compute them, including their tie-breaking.
 
 pub mod moloch;
 pub mod run_off;

@@ -1,4 +1,4 @@
-//! Instant run-off: whoever is last goes and stays out, and its ballots count for whom they name next.
+//! Instant run-off: the last candidate is eliminated, and its ballots transfer to their next preference.
 //!
 //! ```text
 //!   A 4  B 3  C 2        C goes, both its ballots name B next        A 4  B 5        B has more than half

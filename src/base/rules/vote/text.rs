@@ -1,4 +1,4 @@
-//! A vote in words.
+//! Describes a voting rule in text.
 
 use super::{Ballots, Vote};
 use crate::rules::confirmation::Confirmation;

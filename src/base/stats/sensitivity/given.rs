@@ -1,4 +1,4 @@
-//! Sensitivity from rows that were made for no method: a grid, a Latin hypercube, Sobol' points, a table.
+//! Sensitivity analysis of arbitrary designs: a grid, a Latin hypercube, Sobol' points, a table.
 
 use super::partial::Ranks;
 use super::pawn::{pawn, slices, steps};

@@ -7,14 +7,13 @@
 //!   any other            ->  PAWN: how far an input moves the whole distribution; PRCC         PAWN
 //! ```
 //!
-//! Everything here is columns of numbers to numbers: no scenario, no file, no run. A row of a design has one value per replicate;
-//! replicate `r` meets the same dice in every row, so that the noise in a difference of two rows is known from the differences of
-//! their replicates. Each measure comes with a floor, for chance alone makes a mean of sizes positive:
-//! in 19 of 20 studies no input without influence goes beyond its own, by any measure. Whoever looks at twenty inputs would else find
-//! one that matters where none does.
+//! Everything here works on columns of numbers, without scenarios, files or runs. A design row has one value per replicate.
+//! Replicate `r` uses the same random numbers in every row, so paired differences estimate the noise between two rows. Each
+//! measure has a noise floor, because noise alone makes a mean of magnitudes positive: in 19 of 20 studies no inert input
+//! exceeds its floor on any measure. Without it, one of twenty inert inputs would appear to matter.
 //!
-//! What cannot be told from the rows there are is left out, never 0. Indices are never clipped: a first-order index below 0 says
-//! that there are too few rows.
+//! What the rows cannot estimate is omitted, never 0. Indices are never clipped: a negative first-order index means too few
+//! rows.
 
 mod given;
 mod morris;

@@ -1,4 +1,4 @@
-//! Morris' screening: what one step of one input does, walk by walk.
+//! Morris screening: the elementary effects of each input, by trajectory.
 
 use super::resample::{by_signs, differences, mean_of, middle, once, resampled, weighted};
 use super::{Cell, Estimate, How, Luck, Measure, WALKS};

@@ -1,4 +1,4 @@
-//! How much of what is seen the dice make.
+//! The share of variance due to simulation noise.
 
 use super::{Cell, Estimate, How, Measure, level};
 use crate::stats::mean;

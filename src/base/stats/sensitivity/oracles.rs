@@ -1,4 +1,4 @@
-//! Answers that are known: closed forms, and what SALib 1.6.0 and SciPy 1.17.1 say of the same numbers.
+//! Reference tests against closed forms, SALib 1.6.0 and SciPy 1.17.1.
 //!
 //! The numbers are those of additive recurrences, which any program makes alike: place `i` of sequence `j` is the fraction of
 //! `(i + 1) sqrt(prime j)`.

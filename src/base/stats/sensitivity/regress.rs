@@ -1,4 +1,4 @@
-//! Regression on a matrix of correlations: what is left of columns once others are known.
+//! Regression on a correlation matrix: the residuals of columns given other columns.
 
 use crate::math;
 

@@ -1,4 +1,4 @@
-//! Resamples and shuffles: how far an estimate would stray had the rows fallen otherwise.
+//! Resampling and permutation, to estimate sampling error.
 //!
 //! Each draw has an address of its own, so that any number of threads makes the same draws.
 

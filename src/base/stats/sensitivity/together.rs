@@ -1,4 +1,4 @@
-//! Inputs that move together: rows cannot tell what each of them does.
+//! Detects correlated inputs, whose effects cannot be separated.
 
 use super::given::{Input, columns};
 use super::partial::ranks;

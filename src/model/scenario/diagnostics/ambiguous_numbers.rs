@@ -1,7 +1,7 @@
-//! Numbers with a mark between thousands, a sign of money or a comma: how a scenario writes them.
+//! Diagnoses numbers with a thousands separator, a currency sign or a comma.
 //!
-//! The file format has one mark, the point before a fraction. Who writes `1.500` for fifteen hundred is read, without a word, as
-//! having said one and a half: where money or votes are counted, that is worth a question.
+//! The file format has only the decimal point, so `1.500` meant as fifteen hundred is read as one and a half. For money and
+//! votes, that deserves a warning.
 
 use crate::scenario::document::{Document, Node, entries};
 use crate::scenario::file::{Length, Rate};

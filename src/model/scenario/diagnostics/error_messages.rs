@@ -1,4 +1,4 @@
-//! The reader's messages in the words of this project: place first, value found and what was expected, one way out.
+//! Rewrites parser errors in the project's form: place, value found, what was expected, and a hint.
 
 use crate::scenario::ambiguous_numbers::{has_two_meanings, plainly, without_unit};
 

@@ -1,5 +1,4 @@
-//! What leads on from a key where something is wrong: a value that is right, else what the key means. Every message without a better
-//! way out has this one.
+//! The fallback hint for an error at a key: a valid example value, or else the key's meaning.
 
 use crate::scenario::schema::{SCHEMA, ways};
 use serde_json::Value;

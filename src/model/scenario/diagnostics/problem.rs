@@ -1,4 +1,4 @@
-//! What is wrong with a scenario, and where: a message, a place, a way out.
+//! A problem in a scenario: a message, a place and a hint.
 //!
 //! ```text
 //! error: expected a share between 0 and 1, found 40

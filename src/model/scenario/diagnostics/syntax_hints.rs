@@ -1,7 +1,7 @@
-//! What a line that is no TOML was meant to be: the slips of a first file, each with its way out.
+//! Hints for common TOML syntax errors.
 //!
-//! The parser knows where it lost the thread, and seldom why. Here the line is looked at as a person would: a quote that a word
-//! processor turned, a colon for an equals sign, a text without quotes.
+//! The parser reports where it failed, but seldom why. This checks the line for curly quotes, a colon for an equals sign, or
+//! unquoted text.
 
 use crate::scenario::ambiguous_numbers::{is_counted, plainly, without_unit};
 use std::ops::Range;

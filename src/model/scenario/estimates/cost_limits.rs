@@ -1,4 +1,4 @@
-//! Limits of cost that do not meet: what falls between two of them, and what falls under both.
+//! Finds gaps and overlaps between cost limits.
 
 use crate::scenario::{Kind, Scenario, Source};
 use folkmoot_base::rules::route::{self, Ending, Guard, Route, Stage, Step};

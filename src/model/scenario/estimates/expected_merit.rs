@@ -1,4 +1,4 @@
-//! What reaches a route before anybody has decided anything: proposers keep back what they do not like themselves.
+//! The expected merit of submitted proposals, given that proposers withhold ideas they dislike.
 
 use crate::scenario::{Scenario, Source};
 use folkmoot_base::math;

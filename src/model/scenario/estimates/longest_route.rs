@@ -1,4 +1,4 @@
-//! How long the longest way through a route takes, so that metrics do not count what could not be decided yet.
+//! The duration of a route's longest path, so that metrics omit proposals that could not yet be decided.
 
 use crate::scenario::{Kind, Scenario};
 use folkmoot_base::rules::route::{Decider, Judge, Next, Stage};

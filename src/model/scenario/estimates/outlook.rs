@@ -1,4 +1,4 @@
-//! What can be said before anything is run: whether the cells could do, and the money pay for, everything that they submit.
+//! Estimates, before any run, whether the cells' capacity and the money cover all that they submit.
 
 use crate::scenario::expected_merit::submitted_by;
 use crate::scenario::{Group, Pays, Scenario, Source};

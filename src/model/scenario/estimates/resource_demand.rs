@@ -1,8 +1,8 @@
-//! What one run asks for: parties, proposals, ticks, reporting dates, and the memory that they take.
+//! Estimates the size of one run: members, proposals, ticks, reporting dates, and their memory.
 //!
 //! # Why
-//! A scenario that is too large is refused at the key that makes it so, before anything runs, and on every machine alike: what a machine
-//! has must not decide what is sound. What the machine at hand cannot hold is refused where runs are dealt out.
+//! An oversized scenario is rejected at the key responsible, before any run and on every machine alike: validity must not depend
+//! on hardware. The actual machine's limits are checked when runs are scheduled.
 
 use crate::attack::Inflow;
 use crate::scenario::expected_merit::submitted_by;

@@ -1,4 +1,4 @@
-//! The best and the worst time that the clocks allow a request, whatever people do.
+//! The shortest and longest decision times that a route allows, whatever members do.
 //!
 //! A request is walked through its route from every day of the calendar that meetings and rounds make together, once with every stage
 //! ending as early as it can and once as late. Who comes to a stage later never leaves it sooner, so one moment for each stage is enough.

@@ -1,4 +1,4 @@
-//! Somebody who tries to capture the organisation, as a file writes it.
+//! File format of the adversary, who tries to capture the organisation.
 
 use super::law::Law;
 use super::{days, work};

@@ -1,4 +1,4 @@
-//! Tokens that one party holds: an exact number, however long.
+//! A member's token holding: an exact number of any length.
 //!
 //! Registers of tokens count in the smallest unit, often the 10^18th part of one, which no float and no integer of the file format
 //! holds. Such a number is written as a text.

@@ -1,4 +1,4 @@
-//! A number, or the law that it is drawn from: `0.4` or `{ normal = { mean = 0.4, sd = 0.1 } }`.
+//! A number, or a distribution to draw it from: `0.4` or `{ normal = { mean = 0.4, sd = 0.1 } }`.
 
 use crate::scenario::Distribution;
 use folkmoot_base::written::Rate;

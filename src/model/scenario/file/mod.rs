@@ -1,7 +1,7 @@
-//! What a scenario file says, word for word: the shapes that serde reads and writes and that the JSON Schema is made from.
+//! The scenario file format: the types that serde reads and writes and that the JSON Schema is generated from.
 //!
-//! Enums are tagged by their key, unknown keys are refused, and every field tells its quantity, unit, range and default.
-//! Nothing here knows what the words mean; that is `resolve`.
+//! Enums are tagged by their key, unknown keys are rejected, and every field documents its quantity, unit, range and default.
+//! Interpretation is left to `resolve`.
 
 pub mod adversary;
 pub mod held;

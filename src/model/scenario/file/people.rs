@@ -1,4 +1,4 @@
-//! Who there is: groups of like parties, and the members of cells.
+//! File format of groups and cell members.
 
 use super::held::TokenAmount;
 use super::law::{Attention, Law};

@@ -1,4 +1,4 @@
-//! Protest, as a file writes it: the more stake protests, the longer decisions wait; with enough of it, it leaves.
+//! File format of protest: the more stake protests, the longer decisions wait; with enough of it, it leaves.
 
 use super::{days, percent, with_defaults};
 use folkmoot_base::rules::weight::Basis;

@@ -1,4 +1,4 @@
-//! How things are decided: the route of a kind of decision, stage by stage.
+//! File format of the route of a kind of decision, stage by stage.
 
 use folkmoot_base::rules::{self, Resolve};
 use folkmoot_base::units::{Money, Weight};

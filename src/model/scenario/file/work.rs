@@ -1,4 +1,4 @@
-//! Who decides and who works: bodies, cells, and the streams of proposals.
+//! File format of bodies, cells and proposal streams.
 
 use super::law::Law;
 use super::people::Traits;

@@ -1,5 +1,5 @@
-//! Everything that a scenario can say, as a tree for people. It is made from the schema, and that from what the reader reads: a new
-//! rule, move or key is here the day it is read, in the words of its documentation.
+//! A browsable tree of all scenario keys. It is generated from the schema, which derives from the parsed types, so a new rule,
+//! move or key appears automatically with its documentation.
 
 use crate::scenario::archetype::Archetype;
 use crate::scenario::document::{Node, entries};

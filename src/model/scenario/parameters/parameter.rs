@@ -1,4 +1,4 @@
-//! The numbers of a scenario, and which of them its author wrote: the others are assumptions that nobody made on purpose.
+//! The numeric parameters of a scenario, and which of them its author set; the others are implicit assumptions.
 
 use crate::scenario::document::{Document, Node, in_order, name_of};
 use crate::scenario::file::ratio_of;

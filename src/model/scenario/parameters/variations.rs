@@ -1,5 +1,5 @@
-//! Every parameter that a scenario says, and what else could stand there: the resolved text is walked along the JSON Schema, so
-//! that a parameter is known by its shape and a new one is here the day it is read.
+//! Lists alternative values for every parameter of a scenario. The resolved text is traversed with the JSON Schema, so
+//! parameters, including new ones, are recognised by their shape.
 //!
 //! Numbers and quantities are doubled and halved, options go to the next, booleans are flipped, lists of options lose one, and in
 //! a table of shares, which may have to add up, half of one goes to the next. What the shape calls a text (names, questions,

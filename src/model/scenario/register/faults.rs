@@ -1,4 +1,4 @@
-//! What is wrong with a table, each with its place; a fault that runs through the whole file is told once.
+//! Errors in an input table, with their places; one that recurs throughout the file is reported once.
 
 use crate::scenario::problem::{Problem, Severity};
 use crate::scenario::report;

@@ -1,4 +1,4 @@
-//! Which column is which: by its name, by the name that an export gives it, or as the user chooses.
+//! Identifies a table's columns: by name, by an export's name for them, or by the user's choice.
 
 use super::Register;
 use super::currency::Currency;

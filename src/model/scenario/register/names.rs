@@ -1,4 +1,4 @@
-//! Who is listed: the same name or address twice, addresses that nobody controls, and rows that name nobody.
+//! Checks a table's names: duplicates, addresses that nobody controls, and unnamed rows.
 
 use super::grid::is_blank;
 use super::heads::{ADDRESSES, is_listed, key};

@@ -1,4 +1,4 @@
-//! The numbers of a table: which mark comes before decimals, and what is wrong with a cell that is no number.
+//! Parses a table's numbers: detects the decimal mark and diagnoses non-numeric cells.
 
 use super::Register;
 use super::currency::Currency;

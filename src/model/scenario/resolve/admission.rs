@@ -1,4 +1,4 @@
-//! Who may bring which kind of decision, and whether those who do may.
+//! Resolves admission rules, and checks that proposers satisfy them.
 
 use super::Resolver;
 use super::names::ADVERSARY;

@@ -1,4 +1,4 @@
-//! The adversary, its stream of proposals, and when the organisation counts as captured.
+//! Resolves the adversary, its proposal stream and the capture criteria.
 
 use super::Resolver;
 use super::names::ADVERSARY;

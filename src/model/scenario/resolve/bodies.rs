@@ -1,4 +1,4 @@
-//! Bodies and their meetings.
+//! Resolves bodies and their meetings.
 
 use super::Resolver;
 use crate::scenario::file::{ByName, Length};

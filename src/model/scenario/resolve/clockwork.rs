@@ -1,4 +1,4 @@
-//! Lengths of time become ticks, exactly or not at all.
+//! Converts durations to ticks, rejecting inexact ones.
 
 use crate::scenario::document::Document;
 use crate::scenario::file::Length;

@@ -1,4 +1,4 @@
-//! Defaults that depend on other parts of the file, written out. After this the file says everything that it means.
+//! Fills in defaults that depend on other parts of the file, making every value explicit.
 
 use super::reference::median_of_mixture;
 use crate::scenario::file::route::AtFile;

@@ -1,4 +1,4 @@
-//! How finely tokens and money are weighed.
+//! Chooses the precision of voting weight for tokens and money.
 //!
 //! Weight is a whole number of small units whose sums must fit 64 bits. A millionth of a vote serves wherever all holdings are
 //! multiples of it and there are fewer than some 10^12 votes. Elsewhere another unit does, so that registers of any length are exact:

@@ -1,11 +1,11 @@
-//! From what a file says to what it means: names become ids, lengths become ticks, and every contradiction is found.
+//! Resolves a parsed file into a scenario: names become ids, durations become ticks, and contradictions are reported.
 //!
 //! ```text
 //!   document -> read -> ScenarioFile -> fill (defaults) -> resolve -> Scenario + problems
 //! ```
 //!
-//! The walk never stops at a problem: a name that leads nowhere gets the first id and a problem, so that one reading finds
-//! everything. The scenario counts only if no problem is an error.
+//! Resolution never stops at a problem: an unknown name is reported and given the first id, so one pass finds everything. The
+//! scenario is valid only if no problem is an error.
 
 mod admission;
 mod adversary;

@@ -1,4 +1,4 @@
-//! Names and what they stand for. Names count as soon as they are written, whether or not what they name could be read.
+//! Resolves names to ids. A name is defined even if the item that it names failed to parse.
 
 use super::Resolver;
 use crate::scenario::document::Document;

@@ -1,4 +1,4 @@
-//! Panels that are drawn, and seats that are elected.
+//! Resolves drawn panels and elected seats.
 
 use super::Resolver;
 use super::routes::Roster;

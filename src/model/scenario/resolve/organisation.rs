@@ -1,4 +1,4 @@
-//! Money, trust and exit.
+//! Resolves money, trust and exit.
 
 use super::Resolver;
 use crate::scenario::file::Length;

@@ -1,4 +1,4 @@
-//! Groups of parties, and the members of cells.
+//! Resolves groups and cell members.
 
 use super::Resolver;
 use super::grain::MOST_PLACES;

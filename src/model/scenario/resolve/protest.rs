@@ -1,4 +1,4 @@
-//! Protest: who may, and what it takes.
+//! Resolves who may protest, and the thresholds.
 
 use super::Resolver;
 use crate::scenario::Protest;

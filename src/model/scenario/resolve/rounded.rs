@@ -1,5 +1,4 @@
-//! Shares that were rounded before they were written down, where that asks for another number of seats: seven of nine for `66.7%`, six
-//! for `2/3`.
+//! Detects rounded shares that change the number of seats needed: seven of nine for `66.7%`, six for `2/3`.
 
 use super::Resolver;
 use super::routes::Roster;

@@ -1,4 +1,4 @@
-//! Kinds of decision and their routes: who decides, where endings lead, and what can never work.
+//! Resolves kinds of decision and their routes: bodies, transitions, and checks for unworkable routes.
 
 use super::Resolver;
 use crate::scenario::file::route::AtFile;

@@ -1,4 +1,4 @@
-//! What is too much for one run, at the key that makes it so.
+//! Rejects a scenario too large for one run, at the key responsible.
 
 use crate::scenario::document::Document;
 use crate::scenario::file::ScenarioFile;

@@ -1,4 +1,4 @@
-//! One stage: its mechanism, settled with what the scenario around it says.
+//! Resolves one stage's mechanism in the context of its scenario.
 
 use super::Resolver;
 use crate::scenario::file::{Length, MECHANISMS, StageFile};

@@ -1,4 +1,4 @@
-//! Weight that a stage counts by: whether anybody has it, and in which unit its amounts are told.
+//! Resolves a stage's voting weight: whether anybody holds it, and its unit.
 
 use super::Resolver;
 use super::grain::Grain;

@@ -1,4 +1,4 @@
-//! Cells, and the streams of proposals.
+//! Resolves cells and proposal streams.
 
 use super::Resolver;
 use crate::scenario::file::{CellFile, ProposalsFile, WorkFile};

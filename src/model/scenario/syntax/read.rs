@@ -1,5 +1,4 @@
-//! From the tree to what the file says: every group, body, cell, stream and stage is read on its own, and every one of them
-//! reports all that is wrong with it.
+//! Deserialises the document tree. Each group, body, cell, stream and stage is read separately and reports all its errors.
 
 use crate::scenario::document::{Document, MOST_STAGES, Node, entries, entry_around};
 use crate::scenario::error_messages::{self, nearest};

@@ -1,4 +1,4 @@
-//! A filled scenario as a file that people can read: one table a name, one line a setting.
+//! Writes a filled scenario as readable TOML: one table per name, one line per setting.
 
 use crate::scenario::file::{MemberFile, ScenarioFile};
 use crate::scenario::set::SETTINGS;

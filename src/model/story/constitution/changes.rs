@@ -1,4 +1,4 @@
-//! From one rule set to another: the sentences that go and come, and what that does to time and to power.
+//! Compares two rule sets: the sentences removed and added, and the effects on time and power.
 
 use super::prospects::LeadTime;
 use super::{Chapter, Clause, TextRenderer, chapters};

@@ -1,7 +1,7 @@
-//! The whole rule set as a text that an organisation can adopt: who there is, how each kind of decision is taken, how members leave.
+//! Renders a rule set as a text that an organisation can adopt: its members, how each kind of decision is taken, and exit.
 //!
-//! Every setting of the law shows in it, as the engine applies it, and nothing of how people behave. What a rule says stands in the rule's
-//! own file; here are the names, the order, and what all stages have in common.
+//! It covers every rule setting as the engine applies it, and no behaviour. Each rule's wording is in its own file; this module
+//! supplies names, order and what all stages share.
 
 mod changes;
 mod flowchart;

@@ -1,4 +1,4 @@
-//! Who there is, what they bring, and the bodies in which they sit.
+//! Describes the members, their contributions and their bodies.
 
 use super::{Chapter, TextRenderer, units};
 use crate::scenario::{Distribution, Group, Meetings, Member};

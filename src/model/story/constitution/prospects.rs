@@ -1,4 +1,4 @@
-//! What follows from the text for a request of one size: how long it takes, who can carry it and who can stop it.
+//! Describes, for a proposal of a given size, how long it takes and who can carry or block it.
 
 use super::TextRenderer;
 use crate::control::{CostBand, Procedure, bands, procedures};

@@ -1,4 +1,4 @@
-//! How a kind of decision is taken: who may ask, and one paragraph for each stage, which people call a step.
+//! Describes a kind of decision: who may propose, and a paragraph per stage (called a step).
 
 use super::{Chapter, TextRenderer, units};
 use crate::scenario::Pays;

@@ -1,4 +1,4 @@
-//! Capture: whether the adversary has what it wants, and since when.
+//! Detects whether and when the adversary has captured the organisation.
 
 use crate::event::{Event, Means, Outcome};
 use crate::reuse::reusable;

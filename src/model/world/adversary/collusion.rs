@@ -1,4 +1,4 @@
-//! People whom the adversary pays: insiders for good, others for one request. Either may give it away.
+//! Members paid by the adversary: insiders permanently, others for one proposal. Either may expose it.
 
 use crate::attack::Pick;
 use crate::event::Event;

@@ -1,4 +1,4 @@
-//! What things cost the adversary in this run, and what it has spent. Nothing is done that the budget does not cover.
+//! The adversary's prices and spending in this run. No action may exceed its budget.
 
 use crate::world::World;
 use folkmoot_base::units::{Money, PartyId, Weight, share_of};

@@ -1,4 +1,4 @@
-//! Tokens are bought, borrowed, sold and given back. None is made or lost; stages that are open keep the weights with which they opened.
+//! The token market: buying, borrowing, selling and returning. Tokens are conserved; open stages keep their initial weights.
 
 use crate::event::Event;
 use crate::world::{Parties, World};

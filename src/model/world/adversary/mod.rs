@@ -1,4 +1,4 @@
-//! What the adversary's plan does to the world, through its insiders and the same routes as everybody's; and how it is noticed.
+//! Executes the adversary's plan through its insiders and the ordinary routes, and models its detection.
 //!
 #![doc = include_str!("../../odd/adversary.md")]
 

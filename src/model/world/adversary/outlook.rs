@@ -1,4 +1,4 @@
-//! What is still to come of a plot, for those who want to know only what it brings and costs. Nothing here changes a run.
+//! Looks ahead in an attack, for callers that need only its gain and cost. Nothing here changes a run.
 //!
 //! # Why
 //! Most plans that pay are over long before the horizon, and a search for attacks would spend half of its time on what follows.

@@ -1,5 +1,5 @@
-//! Who looks again at what it has read: everybody who voted, on the last day of a stage where ballots may be replaced, and everybody who
-//! let something pass in silence whose proposer has been caught since. What is compared with others is laid out on its last day.
+//! Rereading: by voters on the last day of a stage with replaceable ballots, and by silent readers whose proposer has since been
+//! caught. Proposals that are compared with others are presented on their last day.
 
 use crate::reuse::Reuse;
 use crate::world::World;

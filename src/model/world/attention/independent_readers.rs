@@ -1,7 +1,7 @@
-//! Readers who read each item alone, at their full rate, whatever else lies on their desk.
+//! Independent readers, who read each item at their full rate however many others are waiting.
 //!
-//! Who will have read a proposal before its stage closes, and when, is known on the morning on which it comes; the calendar notes them.
-//! The others cost nothing until another stage asks.
+//! Who will read a proposal before its stage closes, and when, is known on arrival and noted in the `ReadSchedule`. The others
+//! cost nothing until another stage opens.
 
 use crate::event::Event;
 use crate::world::World;

@@ -1,4 +1,4 @@
-//! Meetings: who comes, and what is dealt with.
+//! Meetings: attendance and agendas.
 //!
 #![doc = include_str!("../../odd/meetings.md")]
 

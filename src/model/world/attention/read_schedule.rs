@@ -1,9 +1,8 @@
-//! Readers who give every item on their desk the full rate: on which day each of them will have read what.
+//! The schedule of the days on which independent readers finish each item.
 //!
-//! Nothing that is put on such a desk slows down another item, so the day on which an item is finished is known when it is put
-//! there, and days on which nothing is finished cost nothing. What is noted is where to look, and the number that the reader's error
-//! of judgement will follow from: whoever holds the item says on that day whether it still waits and how much attention it has had,
-//! counted from the morning its stage opened.
+//! Their items do not slow each other down, so the completion day is known on arrival, and days without completions cost
+//! nothing. An entry holds where to look and the random number for the reader's error of judgement. On that day the item's
+//! holder reports whether it still waits and how much attention it has had since its stage opened.
 //!
 //! ```text
 //!   note --> days[tick mod 64] --its day comes--> finished? --yes--> read

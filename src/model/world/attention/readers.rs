@@ -1,4 +1,4 @@
-//! What readers have done about one open proposal: a row per party, kept in columns.
+//! The state of each reader of one open proposal: a row per member, stored in columns.
 //!
 //! Large bodies have thousands of readers for each open proposal, and most steps of a stage look at one property of all of them:
 //! who may still act, who took part, whose weight it was. Each such step is one walk over one narrow column.

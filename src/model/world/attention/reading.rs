@@ -1,9 +1,8 @@
-//! Proposals come before their readers and are read.
+//! Assigns proposals to readers and processes their reading.
 //!
-//! How much attention a reader needs for a proposal is drawn for a whole group at once, the first time that somebody of the group is to
-//! read it; how the reader misjudges it follows from a number of its own, whenever and wherever it is read. A stage lays what is unread
-//! on desks; those who share their attention have a [`crate::world::attention::reading_queue::ReadingQueue`], those who read each item alone a calendar: see
-//! [`crate::world::loners`].
+//! The attention needed for a proposal is drawn for a whole group when its first member is to read it; each reader's error of
+//! judgement has its own random number, wherever and whenever it reads. A stage puts unread proposals in the `ReadingQueue` of
+//! readers who share their attention, and in the `ReadSchedule` of the others: see `independent_readers`.
 //!
 #![doc = include_str!("../../odd/attention.md")]
 

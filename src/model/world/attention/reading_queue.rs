@@ -1,16 +1,16 @@
-//! Attention: what each party still has to read, and what it finishes in a tick.
+//! The reading queue: what each member still has to read, and what it finishes in a tick.
 //!
-//! A party reads `rate` items a tick over all its seats. Its open unread items share it in proportion to their salience, never
+//! A member reads `rate` items a tick over all its seats. Its open unread items share it in proportion to their salience, never
 //! more than one share each. Instead of touching every pair of reader and item every day, each reader has a clock that counts
 //! the attention an item of salience 1 has received; an item is finished when the clock reaches its `tag`.
 //!
 //! ```text
-//!   clock ---->            tag            an item put on the desk at clock c with need n and salience z
+//!   clock ---->            tag            an item queued at clock c with need n and salience z
 //!   |-----------|-----------|------>      is finished at c + n / z; the clock runs at rate / max(1, sum of z)
 //! ```
 //!
 //! What is left of a tick after an item is finished goes to the others in the same tick, solved exactly, in order of
-//! completion, ties by proposal. A reader who reads each item alone gives every item the full rate: see [`crate::world::calendar`].
+//! completion, ties by proposal. An independent reader gives every item the full rate: see `read_schedule`.
 
 use crate::reuse::{emptied, emptied_each};
 use crate::world::attention::read_schedule::ReadSchedule;

@@ -1,6 +1,6 @@
-//! The attention engine as one would write it if time cost nothing: everybody reads everything on its desk, every day.
+//! A naive reference model of attention: every member reads every waiting item, every day.
 //!
-//! No clocks, no calendar, nothing latent. Tests ask that the world finishes the same items on the same days.
+//! It has no clocks, schedule or lazy state. Tests check that the world finishes the same items on the same days.
 
 use crate::event::{Event, Outcome};
 use crate::scenario::Scenario;

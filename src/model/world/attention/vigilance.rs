@@ -1,5 +1,5 @@
-//! How people watch requests for money: much at stake draws attention and loosens tongues, whoever was caught is not trusted again, a
-//! theft that somebody saw comes out, and what is pending frightens those who have read it.
+//! Vigilance over spending: high stakes raise attention and disclosure, caught proposers lose trust, observed thefts are
+//! exposed, and pending proposals alarm their readers.
 //!
 //! Of the stakes the square root is taken: with attention in proportion to them, turnout in a token vote went from 5 to 28 %.
 //!

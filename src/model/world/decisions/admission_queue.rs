@@ -1,4 +1,4 @@
-//! The lobby: proposals that wait until their proposer may bring another. The wait counts as delay, so a limit has its cost.
+//! The admission queue: proposals that wait until their proposer may submit another. The wait counts as delay.
 
 use crate::reuse::reusable;
 use crate::world::World;

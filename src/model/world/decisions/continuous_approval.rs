@@ -1,4 +1,4 @@
-//! What is in force where proposals of a kind take each other's place, and who still approves of it.
+//! Continuous approval: the incumbent proposal of each kind, and who still approves of it.
 
 use crate::reuse::Reuse;
 use crate::world::World;

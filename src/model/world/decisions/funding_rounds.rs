@@ -1,4 +1,4 @@
-//! Rounds end: what waited in them is decided together.
+//! Closes funding rounds, deciding their proposals together.
 
 use crate::scenario::Scenario;
 use crate::world::World;

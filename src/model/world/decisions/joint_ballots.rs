@@ -1,4 +1,4 @@
-//! Choices: what waits for the same day is compared on the evening before, with one ballot from everybody who has read any of it.
+//! Joint ballots: proposals due on the same day are compared the evening before, with one ballot per reader of any of them.
 
 use crate::event::Event;
 use crate::world::World;

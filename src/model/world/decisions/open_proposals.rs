@@ -1,4 +1,4 @@
-//! The docket: which proposals are in their route, and which slots others may have. What is decided keeps its slot until the evening.
+//! The index of open proposals and free slots. A decided proposal keeps its slot until the end of the day.
 
 use crate::reuse::emptied;
 use crate::world::World;

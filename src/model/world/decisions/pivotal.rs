@@ -1,9 +1,8 @@
-//! Who was decisive: would a stage have led elsewhere had somebody stayed away? And who could have turned it by any act of its
-//! own? Same state, same dice, one step.
+//! Finds who was decisive: would a stage have led elsewhere had a member stayed away, or acted in any other way? The
+//! counterfactual is one step, with the same state and random numbers.
 //!
-//! What counts is where the proposal goes from here, not the name of the ending: it is refused by votes against as by votes that
-//! are missing. A stage that would not be over yet is taken to its last day, on which nobody else has said anything; what nobody
-//! ends then is another fate than any.
+//! Only the proposal's next destination counts: rejection by votes against equals rejection by missing votes. An unfinished
+//! stage is advanced to its last day with no further actions; if still open, that is a distinct outcome.
 
 use crate::event::Event;
 use crate::world::World;

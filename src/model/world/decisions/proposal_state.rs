@@ -1,4 +1,4 @@
-//! Where an open proposal stands: what goes with it from stage to stage, who has read it, and the stage that it is in.
+//! The state of an open proposal: what persists across stages, its readers, and its current stage.
 
 use crate::scenario::Scenario;
 use crate::world::attention::readers::{Marks, Readers};

@@ -1,4 +1,4 @@
-//! Stages are judged, end and lead on; proposals leave their route.
+//! Evaluates and closes stages, and moves proposals on or out of their route.
 //!
 #![doc = include_str!("../../odd/routes.md")]
 

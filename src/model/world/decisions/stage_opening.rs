@@ -1,4 +1,4 @@
-//! Stages open: the books are clean, and whoever is entitled is asked.
+//! Opens a stage: resets its state and asks the eligible members.
 
 use crate::event::Event;
 use crate::scenario::has_deadline;

@@ -1,7 +1,7 @@
-//! A sitting: one stage of one proposal, from the morning on which it opens.
+//! The state of one proposal's open stage.
 //!
-//! It is made whole then, and has nothing of the stage before but the room of its lists. What must outlast a stage does not belong
-//! here, but in [`crate::world::decisions::proposal_state::ProposalState`].
+//! It is built when the stage opens, and reuses only the previous stage's allocations. State that must outlast a stage belongs
+//! in [`crate::world::decisions::proposal_state::ProposalState`].
 
 use crate::reuse::{Reuse, refilled, with_defaults};
 use crate::world::Seats;

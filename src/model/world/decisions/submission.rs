@@ -1,4 +1,4 @@
-//! Where proposals come from: streams of ideas, and what becomes a proposal.
+//! Generates streams of ideas and submits some as proposals.
 //!
 #![doc = include_str!("../../odd/proposals.md")]
 

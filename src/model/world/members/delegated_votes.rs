@@ -1,4 +1,4 @@
-//! Silent seats whose weight goes where the ballot of somebody goes whom they trust.
+//! Delegated votes: a silent seat's weight follows the ballot of a member it trusts.
 //!
 //! ```text
 //!   silent -> trusted, silent too -> trusted, voted yes      all three count as yes, until one of the silent votes itself

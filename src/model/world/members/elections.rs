@@ -1,5 +1,4 @@
-//! Seats that are held by election: who holds them, for how long, and when those who elect want somebody else; and what lies on the
-//! desk of one who decides alone and no longer does.
+//! Elected seats: holders, terms and recall, and the handover of open proposals when a sole decider leaves office.
 
 use crate::event::Event;
 use crate::reuse::{Reuse, emptied_each};

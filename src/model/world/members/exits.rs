@@ -1,4 +1,4 @@
-//! Leaving: notice is given, taken back or runs out; leavers are paid, and their seats are empty.
+//! Exits: notice is given, retracted or expires; leavers are paid and their seats vacated.
 
 use crate::event::{Event, Reason};
 use crate::reuse::reusable;

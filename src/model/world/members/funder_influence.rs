@@ -1,4 +1,4 @@
-//! Leverage: those who lead lean towards a funder who could stop paying, or leave, and be missed.
+//! Funder influence: leaders lean towards a needed funder who could stop paying or leave.
 //!
 //! Not to renew is power without any right to leave; reserves and plurality free the organisation from it.
 //!

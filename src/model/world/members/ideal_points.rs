@@ -1,5 +1,4 @@
-//! Where parties want the course to be: ideal points, one column an axis, so that the distances of many parties from one point are
-//! worked out together.
+//! Members' ideal points for the organisation's position, one column per axis, so that many distances are computed together.
 
 use crate::reuse::Reuse;
 use folkmoot_base::units::{MAX_AXES, PartyId, Point};

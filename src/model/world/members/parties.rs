@@ -1,4 +1,4 @@
-//! Parties: one row per seat-holder, in group order.
+//! The table of members: one row per seat-holder, in group order.
 
 use crate::world::columns::columns;
 use folkmoot_base::rules::weight::Holding;

@@ -1,4 +1,4 @@
-//! Protest: who joins it, how much of the weight that is, and what follows. Where nobody may protest nothing here does anything.
+//! Protest: who joins, their share of the weight, and the effects. Inactive where nobody may protest.
 //!
 #![doc = include_str!("../../odd/protest.md")]
 

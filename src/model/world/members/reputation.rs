@@ -1,4 +1,4 @@
-//! Reputation: who delivers earns it, and it fades. Where a scenario has none nothing here does anything.
+//! Reputation: earned by delivering work, and decaying. Inactive where a scenario has none.
 //!
 #![doc = include_str!("../../odd/reputation.md")]
 

@@ -1,4 +1,4 @@
-//! Satisfaction: what parties make of completed work, of being overruled and of waiting, and what moves them to leave.
+//! Satisfaction: how members react to completed work, being overruled and waiting, and what makes them leave.
 //!
 #![doc = include_str!("../../odd/satisfaction.md")]
 

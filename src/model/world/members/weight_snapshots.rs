@@ -1,5 +1,5 @@
-//! What parties weigh in a stage, as of one moment. All proposals that have come to the stage since share it, and what is bought or
-//! lost later counts for those that come then.
+//! Snapshots of voting weight in a stage. Proposals that enter the stage share the latest one; later changes in holdings affect
+//! only later proposals.
 
 use crate::world::members::seats::SeatRun;
 use folkmoot_base::units::Weight;

@@ -1,4 +1,4 @@
-//! How a proposal's life ends: it is carried out, or not; and what that does.
+//! Executes or drops a decided proposal, and applies the effects.
 //!
 #![doc = include_str!("../../odd/money.md")]
 

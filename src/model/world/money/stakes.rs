@@ -1,4 +1,4 @@
-//! Money that parties stake on proposals: it leaves their purse when they stake it, and comes back when it is known who was right.
+//! Money that members stake on proposals: held from their purse until it is known who was right.
 //!
 //! ```text
 //!   purse --claim, answer, objection--> held --right--> purse (of whoever the rule says)

@@ -1,9 +1,9 @@
-//! The money, in integers: every unit paid in is free, budgeted, committed, spent, diverted or returned, at every tick.
+//! The treasury, in integers: every unit paid in is free, budgeted, committed, spent, diverted or returned, at every tick.
 //!
 //! ```text
 //!   pledge --tranche--> free --commit--> committed --work done--> spent
 //!                        |  \--budget--> budgets --local decision--> committed
-//!                        |                              \--hollow package--> diverted
+//!                        |                              \--inflated proposal--> diverted
 //!                        \--exit--> returned
 //! ```
 //!

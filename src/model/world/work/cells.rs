@@ -1,4 +1,4 @@
-//! Cells at work: a queue of funded packages, worked off in order at the speed of members, skill and motivation.
+//! Cells work through a queue of funded proposals in order, at a speed set by members, skill and motivation.
 //!
 #![doc = include_str!("../../odd/work.md")]
 

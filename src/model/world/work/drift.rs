@@ -1,5 +1,5 @@
-//! Random walks: what the constituents need drifts, and cells drift away from it. Whoever looks at their work from outside takes them
-//! part of the way back.
+//! Random walks: the constituents' needs drift, and cells drift away from them. Outside review of a cell's work corrects part of
+//! its drift.
 //!
 //! A walk takes one number a tick in order, so many of its steps are worked out together.
 //!

@@ -1,4 +1,4 @@
-//! Course and purpose: the one moves when something is carried out, the other drifts.
+//! The organisation's position, which executed proposals move, and its purpose, which drifts.
 
 use crate::scenario::Scenario;
 use crate::world::{Proposals, World};
