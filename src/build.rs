@@ -1,4 +1,4 @@
-//! Records the compiler, the target and where the commit comes from, and embeds the files under `scenarios/`.
+//! Build script: records the compiler, the target and the source of the commit id, and embeds the files under `scenarios/`.
 //!
 //! Rerunning this script recompiles the library and the tests, so it must not watch git or `src`. `main.rs` reads the commit of a
 //! checkout instead.

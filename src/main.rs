@@ -1,4 +1,4 @@
-//! The program. Only this file depends on the commit, so a new commit recompiles neither the library nor the tests.
+//! The entry point. Only this file depends on the commit, so a new commit recompiles neither the library nor the tests.
 
 use folkmoot::folder::{BUILD, Build};
 use std::process::ExitCode;

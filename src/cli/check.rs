@@ -1,4 +1,4 @@
-//! `folkmoot check`: is this scenario sound, and what does it say in full?
+//! `folkmoot check`: validates a scenario and shows it in full.
 
 use super::number_format::count;
 use super::{Failure, Output, messages};

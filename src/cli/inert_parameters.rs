@@ -1,4 +1,4 @@
-//! `folkmoot check --dead`: which parameters move nothing?
+//! `folkmoot check --dead`: reports parameters that have no effect.
 
 use super::number_format::behind;
 use super::run_options::{self, STOP};

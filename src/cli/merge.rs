@@ -1,4 +1,4 @@
-//! `folkmoot merge`: the parts of a sweep, put together to the bytes of the whole.
+//! `folkmoot merge`: joins the shards of a sweep, byte-identical to an unsharded sweep.
 
 use super::run_options::FolderArgs;
 use super::{Failure, messages, sweep};

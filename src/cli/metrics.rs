@@ -1,4 +1,4 @@
-//! `folkmoot metrics`: what is measured, from the registry, or the columns of one scenario.
+//! `folkmoot metrics`: lists the registered metrics, or the columns of one scenario.
 
 use super::{Failure, Output, number_format};
 use crate::folder::{direction, unit, when};

@@ -1,7 +1,8 @@
-//! The command line: one file per verb. Data goes to standard output, words to standard error.
+//! The command line: one file or folder per command. Data goes to standard output, messages to standard error. Shared code is in
+//! `arguments` (options, usage errors), `reports` (text, number formats) and `terminal` (output, progress, signals, failures).
 //!
-//! Exit codes: 0 all went well, 1 it failed, 2 the request was wrong, 3 some runs failed and the rest are complete,
-//! 4 a limit of `stress --gate` is not met, 130 interrupted and can be taken up again.
+//! Exit codes: 0 success, 1 failure, 2 invalid input, 3 some runs failed and the rest are complete, 4 a limit of `stress --gate`
+//! is not met, 130 interrupted and resumable.
 
 mod arguments;
 mod brief;

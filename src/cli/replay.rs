@@ -1,4 +1,4 @@
-//! `folkmoot replay`: one run of a result folder again, in numbers or as a story.
+//! `folkmoot replay`: repeats one run of a result folder, as metrics or as a trace.
 
 use super::command_line::Line;
 use super::run_options::{self, STOP};

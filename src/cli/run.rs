@@ -1,4 +1,4 @@
-//! `folkmoot run`: one scenario, many replicates, a result folder and a summary in plain words.
+//! `folkmoot run`: simulates one scenario many times, writes a result folder and prints a summary.
 
 use super::command_line::Line;
 use super::progress::Bar;

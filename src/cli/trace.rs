@@ -1,4 +1,4 @@
-//! `folkmoot trace`: the story of one run, of one proposal, of one party.
+//! `folkmoot trace`: narrates one run, one proposal or one member.
 
 use super::scenario::{self, Edit};
 use super::trace_text::{self, Narrow};

@@ -1,4 +1,4 @@
-//! `folkmoot validate`: published numbers against what is answered here.
+//! `folkmoot validate`: checks Folkmoot against published numbers.
 
 use super::{Failure, Output, WRONG_REQUEST, number_format};
 use crate::validate::{self, Basis, Coverage, Mismatch, Observation, Plan, VectorError};

@@ -1,4 +1,4 @@
-//! `folkmoot verify`: whether a result folder is what its scenario gives.
+//! `folkmoot verify`: checks that a result folder matches its scenario.
 
 use super::progress::replay;
 use super::run_options::{self, STOP};

@@ -1,4 +1,4 @@
-//! What can go wrong with a study: the request, the machine, a picture.
+//! Errors of a study: invalid input, system failures and plot failures.
 
 use std::io;
 use std::path::{Path, PathBuf};

@@ -1,4 +1,4 @@
-//! Many runs of a model: experiments, their tables and pictures, and what can be read from them.
+//! Studies of many runs: experiments, their tables and plots, and their analysis.
 //!
 //! Modules in reading order; each sees only those before it.
 

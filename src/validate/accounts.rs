@@ -1,4 +1,4 @@
-//! Accounts of tokens that a vector names.
+//! The token accounts named in a test vector.
 
 use super::VectorError;
 use super::input::Input;

@@ -1,4 +1,4 @@
-//! Equilibria and dynamics of people: volunteers, cascades, opinions, bribes, runs.
+//! Validates behavioural equilibria and dynamics: volunteers, cascades, opinions, bribes, runs.
 
 use super::VectorError;
 use super::exact::{Signed, long};

@@ -1,4 +1,4 @@
-//! What was answered against what was published. Only the outputs that a vector has are looked at.
+//! Compares computed with published values, for only the outputs that a test vector lists.
 
 use super::Mismatch;
 use super::exact;

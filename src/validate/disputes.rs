@@ -1,4 +1,4 @@
-//! Disputes: claims with money behind them, and juries that may be appealed to.
+//! Validates disputes: bonded claims, and juries with appeals.
 
 use super::VectorError;
 use super::exact::{gain, long};

@@ -1,4 +1,4 @@
-//! Lido's dual governance.
+//! Validates Lido's dual governance.
 
 use super::VectorError;
 use super::input::Input;

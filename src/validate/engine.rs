@@ -1,4 +1,4 @@
-//! Kinds that the engine can live through: their closed forms. The runs are in [`super::simulation`].
+//! Closed forms for the kinds of test vector that can be simulated. The runs are in [`super::simulation`].
 
 use super::VectorError;
 use super::input::Input;

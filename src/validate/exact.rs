@@ -1,4 +1,4 @@
-//! Numbers as the file writes them, without rounding: `3/11`, `0.334`, `1e-3`, `7`, and tokens with eighteen decimals.
+//! Parses a test vector's numbers exactly: `3/11`, `0.334`, `1e-3`, `7`, and tokens with eighteen decimals.
 
 use folkmoot_base::units::Ratio;
 use serde_json::{Value, json};

@@ -1,5 +1,5 @@
-//! Governors of tokens, event by event: contracts keep the book of who did what and when, and the rules that simulations run say what it
-//! comes to.
+//! Validates token governors event by event: contracts record who did what and when, and the simulation's rules compute the
+//! outcome.
 
 use super::VectorError;
 use super::accounts::Accounts;

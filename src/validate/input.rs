@@ -1,5 +1,4 @@
-//! The inputs of a vector, read by name and type. What is missing, of the wrong type or never asked for is an error with its
-//! place.
+//! Reads a test vector's inputs by name and type. A missing, mistyped or unused input is an error with its location.
 
 use super::VectorError;
 use super::exact::{self, Signed};

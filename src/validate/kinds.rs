@@ -1,4 +1,4 @@
-//! The registry: every kind, what answers it, and how.
+//! The registry of test vector kinds, and how each is computed.
 
 use super::compare::Loose;
 use super::input::Answer;

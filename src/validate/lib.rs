@@ -1,7 +1,7 @@
-//! Numbers that others published or that follow from published rules, against what this crate answers.
+//! Checks Folkmoot against numbers that others published or that follow from published rules.
 //!
-//! A file of vectors names a kind, the inputs and the expected outputs of each. A kind is answered by the rule, the index or
-//! the closed form itself; nothing here knows a single vector, and no answer looks at what is expected of it.
+//! A file of test vectors gives each one's kind, inputs and expected outputs. The rule, index or closed form itself computes
+//! each kind; no code here is specific to a vector or sees the expected value while computing.
 //!
 //! ```text
 //!   file --read--> vectors --kind--> answer(inputs) --compare, tolerance--> passed | failed
@@ -9,11 +9,11 @@
 //!
 //! # Do people in the model behave like people?
 //!
-//! What others measured in real organisations beside what shipped scenarios give, as `cargo bench --bench anchors` prints it. A remark
-//! says what is more than a factor of two off, and what agrees because a number of the scenario was set to it. The defaults of
-//! `vigilance.candour` and `adversary.discovery` refer to the two numbers on fraud, and how stakes draw attention was chosen with turnout in
-//! token votes in view: those rows are no independent test. Frauds are hollow packages here; of steady overcharging, as `partnership`
-//! ships it, hardly anybody tells.
+//! The table compares measurements of real organisations with shipped scenarios, as `cargo bench --bench anchors` prints it. A
+//! remark marks values off by more than a factor of two, and those that agree by calibration. The defaults of
+//! `vigilance.candour` and `adversary.discovery` refer to the two fraud figures, and the effect of stakes on attention was
+//! chosen with token-vote turnout in view, so those rows are not independent tests. Frauds here are inflated proposals; steady
+//! overcharging, as shipped in `partnership`, is rarely reported.
 //!
 //! | what | published | source | here | ratio | run | remark |
 //! |---|---|---|---|---|---|---|

@@ -1,4 +1,4 @@
-//! Votes that somebody counted elsewhere, put to the rule that simulations run.
+//! Applies the simulation's rules to votes counted elsewhere.
 
 use super::VectorError;
 use super::input::Input;

@@ -1,4 +1,4 @@
-//! Delegation, exit, the approval hat.
+//! Validates delegation, exit and continuous approval.
 
 use super::VectorError;
 use super::exact::long;

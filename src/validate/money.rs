@@ -1,4 +1,4 @@
-//! Quadratic funding and conviction: real functions, answered by theory.
+//! Validates quadratic funding and conviction voting against closed forms.
 
 use super::VectorError;
 use super::input::{Input, Names};

@@ -1,4 +1,4 @@
-//! Power, concentration and competence: answered by the indices of [`folkmoot_base::power`].
+//! Validates power, concentration and competence with the indices of [`folkmoot_base::power`].
 
 use super::VectorError;
 use super::compare::Loose;

@@ -1,4 +1,4 @@
-//! The file of vectors: what it must hold, and where it does not.
+//! Parses a file of test vectors and locates its errors.
 
 use super::{VectorError, exact};
 use serde::de::IgnoredAny;

@@ -1,4 +1,4 @@
-//! Counts of ballots as Snapshot makes them.
+//! Validates ballot counts against Snapshot's.
 
 use super::VectorError;
 use super::exact::long;

@@ -1,4 +1,4 @@
-//! Votes, councils, consent and quorums, one question each.
+//! Validates single decisions: votes, councils, consent and quorums.
 
 use super::VectorError;
 use super::compare::Loose;

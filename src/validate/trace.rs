@@ -1,4 +1,4 @@
-//! A machine led through a list of events and looked at on the way.
+//! Steps a state machine through events, inspecting it on the way.
 
 use super::VectorError;
 use super::input::Input;

@@ -1,4 +1,4 @@
-//! Vetoes of tokens and of stakeholders, answered by the review that simulations run.
+//! Validates token and stakeholder vetoes with the simulation's review rule.
 
 use super::VectorError;
 use super::accounts::Accounts;

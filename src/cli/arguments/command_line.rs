@@ -1,4 +1,4 @@
-//! Lines to paste: the command that gives the same again.
+//! Builds a command line that reproduces a result.
 
 use crate::cli::scenario::Edit;
 use crate::text::quoted;

@@ -1,4 +1,4 @@
-//! What verbs that read result folders have in common: which metrics are meant, which axes, and where results of theirs go.
+//! Arguments shared by commands that read result folders: the metrics, the axes and the output location.
 
 use crate::cli::number_format::once;
 use crate::cli::{Failure, messages, plot_option};

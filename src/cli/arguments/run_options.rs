@@ -1,4 +1,4 @@
-//! What every verb that runs things needs: threads, what to do about results, interruptions.
+//! Options shared by commands that simulate: threads, existing results and interruptions.
 
 use crate::cli::plot_option::{self, PlotsArgs};
 use crate::cli::{Failure, messages};

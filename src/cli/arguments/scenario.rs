@@ -1,4 +1,4 @@
-//! Reading a scenario as the command line asks for it: edits applied, warnings told once.
+//! Loads the scenario named on the command line, applies edits and prints warnings once.
 
 use crate::cli::{Failure, messages};
 use crate::scenario::{Problem, Scenario};

@@ -1,4 +1,4 @@
-//! A command line that makes no sense, in the words of every other message: what was expected, what was found, one way out.
+//! Formats command-line errors like all other errors: what was expected, what was found and one hint.
 
 use crate::cli::Failure;
 use clap::error::{ContextKind, ContextValue, ErrorKind};

@@ -1,4 +1,4 @@
-//! What is compared: files, or versions of one file.
+//! The variants to compare: several files, or versions of one.
 
 use crate::cli::command_line::Line;
 use crate::cli::number_format::once;

@@ -1,4 +1,4 @@
-//! Rule sets side by side in numbers.
+//! The brief's table comparing the rule sets.
 
 use super::finding::Verdict;
 use super::numbers::{money, of_hundred, time};

@@ -1,4 +1,4 @@
-//! What the page says first: which rule set to choose, by what, and at what price.
+//! The brief's headline: which rule set to choose, on what criterion and at what cost.
 
 use super::Report;
 use super::comparison_table::half_taken;

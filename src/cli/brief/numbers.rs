@@ -1,4 +1,4 @@
-//! Numbers as somebody reads them who has never seen a standard error: no digit that the trials do not support.
+//! Formats the brief's numbers for lay readers, with only the digits that the runs support.
 
 use crate::story::words::count;
 

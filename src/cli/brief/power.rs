@@ -1,4 +1,4 @@
-//! Who holds power, on a page of its own.
+//! The brief's separate page on voting power.
 
 use super::Report;
 use super::numbers::of_hundred;

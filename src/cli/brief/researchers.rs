@@ -1,4 +1,4 @@
-//! What stands behind the page, for those who check it: every number with its interval, every assumption, and what a paper has to say.
+//! The brief's technical details: every number with its interval, every assumption, and what a paper must report.
 
 use super::Report;
 use crate::experiment::brief::{Inquiry, LEVEL, Reply, Row, bounds};

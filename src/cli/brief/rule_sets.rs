@@ -1,4 +1,4 @@
-//! What the rule sets say, and what they have in common.
+//! Describes the brief's rule sets and what they share.
 
 use super::numbers::money;
 use super::words::quoted;

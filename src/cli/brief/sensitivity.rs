@@ -1,4 +1,4 @@
-//! What the choice hangs on: luck, and what was assumed.
+//! How the brief's recommendation depends on simulation noise and assumptions.
 
 use super::Report;
 use super::finding::{HALF_A_DAY, Verdict, more_of_hundred, more_taken};

@@ -1,4 +1,4 @@
-//! What the page says: every sentence is made from results, with the hedge that they ask for.
+//! Generates the brief's sentences from the results, qualified by their uncertainty.
 
 use super::comparison_table::lines;
 use super::finding::Finding;

@@ -1,4 +1,4 @@
-//! What `--out` leaves: two tables and a picture.
+//! The two tables and the plot of `compare --out`.
 
 use super::Report;
 use crate::cli::Output;

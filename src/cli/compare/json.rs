@@ -1,4 +1,4 @@
-//! A comparison as one JSON object.
+//! JSON output of `compare`.
 
 use super::Report;
 use crate::cli::words::{in_json, of_pairs, with};

@@ -1,4 +1,4 @@
-//! `folkmoot compare`: rule sets under the same dice.
+//! `folkmoot compare`: compares rule sets with common random numbers.
 
 mod export;
 mod json;

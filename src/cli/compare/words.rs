@@ -1,4 +1,4 @@
-//! A comparison in plain words.
+//! Text output of `compare`.
 
 use super::variant::Variant;
 use super::{Report, verdict};

@@ -1,4 +1,4 @@
-//! What the picture of boxes is drawn from.
+//! Prepares the plot of the boxes that `discover` found.
 
 use super::{Report, inputs};
 use crate::discovery::{FinalBox, InputValues, Limit};

@@ -1,4 +1,4 @@
-//! `--where "METRIC > VALUE"`: what counts as a case.
+//! `discover --where "METRIC > VALUE"`: defines which runs are cases.
 
 use crate::cli::Failure;
 use crate::metrics::Unit;

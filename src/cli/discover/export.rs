@@ -1,4 +1,4 @@
-//! The tables of a search, and its picture.
+//! The tables and the plot that `discover` writes.
 
 use super::inputs::{ends, let_in};
 use super::{Report, box_plot};

@@ -1,4 +1,4 @@
-//! From tables to what is searched, and from limits back to words.
+//! Converts tables to the inputs of `discover`, and box limits to text.
 
 use super::condition::Condition;
 use crate::discovery::{Bounds, Cases, Input, InputValues, Limit};

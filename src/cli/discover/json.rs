@@ -1,4 +1,4 @@
-//! What was found, as one object.
+//! JSON output of `discover`.
 
 use super::Report;
 use super::inputs::{bounds, ends, let_in};

@@ -1,4 +1,4 @@
-//! `folkmoot discover`: under which rules, and in which worlds, it goes wrong.
+//! `folkmoot discover`: finds the rules and worlds in which a bad outcome occurs.
 
 mod box_plot;
 mod condition;

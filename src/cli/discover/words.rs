@@ -1,4 +1,4 @@
-//! What was found, in plain words: the finding first.
+//! Text output of `discover`, main finding first.
 
 use super::{Report, inputs};
 use crate::cli::number_format::{aligned, plain};

@@ -1,4 +1,4 @@
-//! What goes with the text of a rule set: the diagram of its routes, the values that nobody set, and the description for a journal.
+//! Supplements to `explain`: the route diagram, the default values and the model description for a journal.
 
 use super::{defaults, text};
 use crate::cli::scenario::Edit;

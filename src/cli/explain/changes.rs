@@ -1,4 +1,4 @@
-//! `explain A B`: what changes in the text, and who gains and loses by it.
+//! `explain A B`: how two rule sets differ, and who gains and loses.
 
 use super::text::{hanging, title};
 use crate::cli::Output;

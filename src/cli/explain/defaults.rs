@@ -1,4 +1,4 @@
-//! What the author did not set: in a few lines below the rules, or each value with its meaning and evidence.
+//! Lists a scenario's default values for `explain`: briefly below the rules, or each with its meaning and evidence.
 
 use super::text::hanging;
 use crate::cli::number_format::{behind, count, once};

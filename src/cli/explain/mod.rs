@@ -1,4 +1,4 @@
-//! `folkmoot explain`: a rule set read back in plain words, or what changes from one to another. Nothing is run.
+//! `folkmoot explain`: describes a rule set, or the differences between two, in plain English. Nothing is run.
 
 mod annex;
 mod changes;

@@ -1,4 +1,4 @@
-//! The constitution set for a terminal, and as Markdown.
+//! Renders a rule set as terminal text or Markdown.
 
 use super::Explanation;
 use crate::cli::trace_text::wrapped_after;

@@ -1,4 +1,4 @@
-//! `folkmoot plot`: pictures from the tables of a result folder.
+//! `folkmoot plot`: draws plots from the tables of a result folder.
 
 mod survey;
 

@@ -1,4 +1,4 @@
-//! From tables to what pictures are drawn from.
+//! Converts result tables to the data for `plot`.
 
 use super::Side;
 use crate::cli::Failure;

@@ -1,4 +1,4 @@
-//! What `--out` leaves: a picture of one body, or a folder with a table and a picture of every stage.
+//! Files of `power --out`: a plot of one body, or a folder with a table and a plot of every stage.
 
 use super::route_power::WholeWay;
 use super::sheet::Sheet;

@@ -1,4 +1,4 @@
-//! Seats and votes from the command line or from a table.
+//! Reads seats and votes for `power` from the command line or a table.
 
 use super::quota::{self, Lot};
 use super::sheet::{Sheet, Unit};

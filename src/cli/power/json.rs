@@ -1,4 +1,4 @@
-//! Power for programs: numbers as floats, and as exact fractions where they were counted.
+//! JSON output of `power`: floats, and exact fractions where coalitions were counted.
 
 use super::route_power::WholeWay;
 use super::sheet::{Group, INDICES, Sheet};

@@ -1,4 +1,4 @@
-//! `folkmoot power`: who could turn a decision, read off weights and quota, or off the routes of a scenario.
+//! `folkmoot power`: computes voting power from weights and a quota, or from a scenario's routes.
 
 mod export;
 mod input;

@@ -1,4 +1,4 @@
-//! What a coalition needs, as people write it: votes or a share, and which side a tie falls on.
+//! Parses the quota of a voting game: votes or a share, and how ties are resolved.
 
 use super::sheet::decimal;
 use crate::cli::Failure;

@@ -1,4 +1,4 @@
-//! Power over the whole way of every kind and size of decision, by name: what `--json` prints, and words and table are made of.
+//! Voting power over the whole route of every kind and size of decision: the named data behind the JSON, text and table.
 
 use crate::control::{self, Coalitions, Control, CostBand, Procedure};
 use crate::power::{Estimate, Indices, Method, PowerTable};

@@ -1,4 +1,4 @@
-//! Power over the whole way, in words and as a table.
+//! Formats voting power over whole routes as text and a table.
 
 use super::route_power::{Franchise, Player, WayPower, WholeWay};
 use super::sheet::INDICES;

@@ -1,4 +1,4 @@
-//! One body at rest with the names of its seats: what words, JSON, tables and pictures are made from.
+//! One voting body with named seats: the data behind the text, JSON, tables and plots of `power`.
 
 use crate::cli::number_format::plain;
 use crate::dice::{Dice, Key, Purpose};

@@ -1,4 +1,4 @@
-//! Every stage of a scenario as a body at rest, in the world as a run begins.
+//! Converts each stage of a scenario to a static voting body, as at the start of a run.
 
 use super::sheet::{Group, Sheet, Unit};
 use crate::dice::Key;

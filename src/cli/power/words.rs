@@ -1,4 +1,4 @@
-//! Power in plain words: a row per seat, a row per group, and what is true of the whole body.
+//! Text output of `power`: a row per seat, a row per group, and figures for the whole body.
 
 use super::sheet::Sheet;
 use super::stages::AtRest;

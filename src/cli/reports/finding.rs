@@ -1,4 +1,4 @@
-//! What settings do to a metric, in one sentence: which is best and how surely, and what lies at the other end.
+//! Summarises in one sentence how settings affect a metric: the best, how certain that is, and the other extreme.
 
 use crate::cli::number_format::{full, value};
 use crate::export::survey::in_common;

@@ -1,4 +1,4 @@
-//! Numbers and tables as people read them. Only here is a share printed as percent.
+//! Formats numbers and tables for reading. Only this module prints a share as a percentage.
 
 use crate::metrics::Unit;
 use crate::stats::Sight;

@@ -1,4 +1,4 @@
-//! The answer to a question about one rule: what is otherwise without it, no surer than the runs are.
+//! Reports the effect of one rule: what differs without it, qualified by the uncertainty of the runs.
 
 use crate::experiment::compare::LEVEL;
 use crate::metrics::WAIT_OF_KIND;

@@ -1,4 +1,4 @@
-//! What each rule did, in plain words: what stands out, and a table by kind and stage.
+//! Reports what each stage did: the highlights, and a table by kind and stage.
 
 use crate::cli::number_format::{aligned, header};
 use crate::cli::trace_text::wrapped;

@@ -1,4 +1,4 @@
-//! The story of one run as `trace` and `replay --trace` tell it.
+//! The narrative of one run, as `trace` and `replay --trace` print it.
 
 use crate::cli::Failure;
 use crate::cli::run_options::quietly;

@@ -1,4 +1,4 @@
-//! What an experiment says, in plain words or as one JSON object.
+//! Reports an experiment's results as text or one JSON object.
 
 use crate::cli::number_format::{aligned, count, full, is_percent, suffix, value};
 use crate::cli::rule_effect::answer;

@@ -1,6 +1,6 @@
-//! The reference as people read it: an overview in the order in which a scenario is written, and a page for each term.
+//! Text output of `rules`: an overview in the order in which a scenario is written, and a page for each term.
 //!
-//! Sentences are broken at the margin; a line of TOML never is, so that it can be copied.
+//! Sentences are wrapped at the margin; TOML lines never are, so that they can be copied.
 
 use super::search::Matches;
 use crate::cli::key_examples::{self, KeyExample};

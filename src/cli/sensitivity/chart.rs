@@ -1,4 +1,4 @@
-//! The picture of what outcomes depend on.
+//! Prepares the plot of a sensitivity analysis.
 
 use super::words;
 use crate::cli::number_format::{apart, behind, factor};

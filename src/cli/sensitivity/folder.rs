@@ -1,4 +1,4 @@
-//! Sensitivity of a finished sweep: read, told, and left in its folder.
+//! Analyses the sensitivity of a finished sweep, prints it and saves it in its folder.
 
 use super::{Args, chart, json, words};
 use crate::cli::command_line::Line;

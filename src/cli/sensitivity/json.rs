@@ -1,4 +1,4 @@
-//! What outcomes depend on, as one JSON object.
+//! JSON output of `sensitivity` for a sweep.
 
 use crate::cli::words::in_json;
 use crate::experiment::sensitivity::{Dependence, Sensitivity};

@@ -1,4 +1,4 @@
-//! `folkmoot sensitivity`: what outcomes depend on.
+//! `folkmoot sensitivity`: which inputs the outcomes depend on.
 
 mod chart;
 mod folder;

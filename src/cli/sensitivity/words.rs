@@ -1,4 +1,4 @@
-//! What outcomes depend on, in plain words: the answer first, then a table for each outcome.
+//! Text output of `sensitivity` for a sweep: the main finding, then a table per outcome.
 
 use crate::cli::finding::missing;
 use crate::cli::number_format::{aligned, apart, behind, once, value};

@@ -1,4 +1,4 @@
-//! The table that a board decides on.
+//! The table of rule changes that `stress` proposes.
 
 use super::Case;
 use super::words::{digits, how, paragraph, percent, verb, with_interval};

@@ -1,4 +1,4 @@
-//! Loss against what the adversary may spend, and both errors.
+//! Plots of `stress`: loss against the adversary's budget, and both error rates.
 
 use super::Case;
 use super::changes::{days, lettered, name};

@@ -1,4 +1,4 @@
-//! `--gate`: limits, each against the plan that breaks it most often.
+//! `stress --gate`: tests each limit against the plan that exceeds it most often.
 
 use super::words::{NOT_SIMULATED, how, paragraph, percent, success, thousands, verb, with_interval};
 use super::{Case, tables};

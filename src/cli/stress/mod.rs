@@ -1,4 +1,4 @@
-//! `folkmoot stress`: how a rule set falls, at what price, and which change helps most.
+//! `folkmoot stress`: how a rule set can be attacked, at what cost, and which change helps most.
 
 mod changes;
 mod charts;

@@ -1,4 +1,4 @@
-//! What is left in the folder: every plan as a scenario, and two tables.
+//! Files that `stress` writes: every plan as a scenario, and two tables.
 
 use super::changes::{lettered, name};
 use super::words::how;

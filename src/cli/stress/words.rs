@@ -1,4 +1,4 @@
-//! How an organisation falls, and what the search cannot say, in words.
+//! Text output of `stress`: the attacks found and the limits of the search.
 
 use super::Case;
 use crate::cli::command_line::Line;

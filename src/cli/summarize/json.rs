@@ -1,4 +1,4 @@
-//! What the tables say, as one object.
+//! JSON output of `summarize`.
 
 use super::{Report, words};
 use crate::cli::finding::warning;

@@ -1,4 +1,4 @@
-//! `folkmoot summarize`: what the tables of a result folder say, setting by setting.
+//! `folkmoot summarize`: summarises the tables of a result folder by setting.
 
 mod json;
 mod words;

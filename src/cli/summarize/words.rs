@@ -1,4 +1,4 @@
-//! What the tables say, in plain words: the answer first, then a table per metric.
+//! Text output of `summarize`: the main finding, then a table per metric.
 
 use super::Report;
 use crate::cli::finding::{Evidence, bracket, can_be_told, lines};

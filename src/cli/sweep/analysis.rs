@@ -1,4 +1,4 @@
-//! What a sweep ends in beside its tables: the answer that its design and its author ask for, and a picture of it.
+//! Runs and plots the final analysis of a sweep, as its design and experiment file require.
 //!
 //! ```text
 //!   walks or blocks      what outcomes depend on          as `folkmoot sensitivity DIR`

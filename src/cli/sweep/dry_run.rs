@@ -1,4 +1,4 @@
-//! `--dry-run`: what would be run, how long it would take and how much it would write.
+//! `sweep --dry-run`: estimates the runs, their duration and the size of the output.
 
 use super::words::settings;
 use crate::cli::number_format::aligned;

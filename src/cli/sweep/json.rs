@@ -1,4 +1,4 @@
-//! What a sweep says, as one object.
+//! JSON output of `sweep`.
 
 use crate::cli::words::{InOrder, in_json, numbers};
 use crate::experiment::sweep::SweepResults;

@@ -1,10 +1,10 @@
-//! `folkmoot sweep`: one scenario under many rules and in many worlds, a result folder and a table in plain words.
+//! `folkmoot sweep`: runs one scenario under many rules and in many worlds, writes a result folder and prints a table.
 //!
-//! # Past one machine
+//! # On a cluster
 //!
-//! Whatever engine deals out jobs, there are two verbs: `sweep --shard I/N` runs part I of N, and `merge` puts the parts together
-//! to the bytes of the sweep in one go. All parts share one `--out` folder and each holds a folder of its own in it, so nothing is
-//! shared but the disk. [`CLUSTERS`] has a line for each engine; for two of them it takes more than a line.
+//! With any scheduler, `sweep --shard I/N` runs shard I of N, and `merge` joins the shards, byte-identical to an unsharded
+//! sweep. Each shard has its own subfolder of one `--out` folder, so only the disk is shared. [`CLUSTERS`] has a line for each
+//! scheduler; the two below need more.
 //!
 //! AWS Batch, with a job definition whose image holds folkmoot and mounts a shared file system:
 //!

@@ -1,4 +1,4 @@
-//! `--shard I/N`, and `env/N` for engines that number their jobs.
+//! Parses `sweep --shard I/N`, and `env/N` for schedulers that number their jobs.
 
 use crate::plan::Shard;
 

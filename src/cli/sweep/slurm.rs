@@ -1,4 +1,4 @@
-//! `--slurm N`: the scripts that run a sweep as an array job, and put its parts together after it.
+//! `sweep --slurm N`: writes the scripts that run a sweep as an array job and then merge its shards.
 //!
 //! ```text
 //!   sbatch NAME.sbatch        N tasks, each `sweep --shard env/N`; a task that is lost is queued again and goes on

@@ -1,4 +1,4 @@
-//! What a sweep says, in plain words: the answer of each reported metric, then a row per setting of the levers.
+//! Text output of `sweep`: the finding for each reported metric, then a row per setting.
 
 use crate::cli::finding::{Evidence, can_be_told, lines};
 use crate::cli::number_format::{aligned, count, full, listed, mark, value};

@@ -1,4 +1,4 @@
-//! What is said when a verb fails: to people `error:` and `hint:`, to programs one JSON object of the same four parts.
+//! Reports a failed command: as `error:` and `hint:` lines, or as one JSON object with the same four parts.
 
 use crate::cli::{WRONG_REQUEST, messages};
 use crate::error::Error;

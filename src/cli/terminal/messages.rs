@@ -1,5 +1,5 @@
-//! Writing to the terminal, or to whatever stands in its place. A reader that goes away is no error, and no text from people gets to
-//! command a terminal.
+//! Writes to standard output and standard error. A closed pipe is not an error, and users' text cannot send control sequences to
+//! the terminal.
 
 use crate::cli::Failure;
 use crate::text::visible_lines;

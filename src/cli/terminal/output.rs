@@ -1,4 +1,4 @@
-//! What a verb answers with: words or one line of JSON, and the tables and pictures that go with them.
+//! The output of a command: text or one line of JSON, and the accompanying tables and plots.
 //!
 //! ```text
 //!   Output::of(args.json, || words, || object).file("table.csv", bytes).picture("stem", picture).deliver(folder, folder)

@@ -1,4 +1,4 @@
-//! The progress bar: on a terminal only, with done, failed, rate and time left; and what there is to tell of failed runs.
+//! The progress bar (terminal only: done, failed, rate and time left) and the report of failed runs.
 
 use crate::cli::command_line::Line;
 use crate::cli::{messages, result_folders};

@@ -1,4 +1,4 @@
-//! A box: limits of inputs, and which points lie within them.
+//! A PRIM box: limits on inputs, and the points within them.
 
 use super::cases::{Cases, InputValues};
 

@@ -1,4 +1,4 @@
-//! What is searched: points with their inputs, their runs, and how many of those are cases.
+//! The data for scenario discovery: points with their inputs and counts of runs and cases.
 
 use super::proof::order_of;
 use folkmoot_base::dice::{Dice, Key, Purpose};

@@ -1,4 +1,4 @@
-//! Which box of a trajectory to take.
+//! Selects a box from a PRIM trajectory.
 
 use super::trajectory::Step;
 

@@ -1,4 +1,4 @@
-//! The whole search: points held back, boxes one after the other, each chosen, pruned and put to the proof.
+//! The complete PRIM search: holds out points, then selects, prunes and tests one box after another.
 
 use super::bounds::Bounds;
 use super::cases::{CaseCount, Cases};

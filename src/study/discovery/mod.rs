@@ -1,11 +1,11 @@
-//! Scenario discovery: under which rules and in which worlds does it go wrong, in a sentence.
+//! Scenario discovery: finds the rules and worlds in which a bad outcome occurs.
 //!
 //! ```text
 //!   points, each with inputs, runs, and how many of them are cases
 //!     -> peel a little off one side, again and again; paste back what was too much         (trajectory)
 //!     -> the box with the best balance of coverage and density; restrictions that do nothing are dropped
-//!     -> shuffle what came out among the points: would so good a box come up anyway?       (no: there is a box)
-//!     -> the points that were held back: is it as good there?
+//!     -> permute the outcomes among the points: would so good a box come up anyway?        (no: there is a box)
+//!     -> the held-out points: is it as good there?
 //!     -> the same again without the points inside, and a shallow tree beside it
 //! ```
 //!

@@ -1,4 +1,4 @@
-//! Numbers of an input in order, with the runs that stand behind each: quantiles of runs without writing any run out.
+//! Sorted values of an input, weighted by runs: gives quantiles over runs without listing each run.
 
 use super::cases::{CaseCount, Cases, InputValues};
 

@@ -1,4 +1,4 @@
-//! One step: every way to take a little off a box, or to put a little back.
+//! One PRIM step: every way to peel a slice off a box or paste one back.
 
 use super::bounds::{Bounds, Limit};
 use super::cases::{CaseCount, Cases, InputValues};

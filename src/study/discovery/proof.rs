@@ -1,4 +1,4 @@
-//! Is a limit worth having, and is there a box at all? Both are asked of the points, by shuffling what came out of them.
+//! Permutation tests over points: whether a limit is significant, and whether there is a box at all.
 
 use super::bounds::Bounds;
 use super::cases::{CaseCount, Cases};

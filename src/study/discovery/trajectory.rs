@@ -1,4 +1,4 @@
-//! The trajectory: from all points to a small box, a little at a time, and a little back at the end.
+//! The PRIM trajectory: peels from all points down to a small box, then pastes some back.
 
 use super::bounds::Bounds;
 use super::cases::{CaseCount, Cases};

@@ -1,8 +1,8 @@
-//! A shallow tree: the same question answered by a few partings of the ways, each tested before it is believed.
+//! A shallow classification tree for scenario discovery, with each split tested for significance.
 //!
 //! # Source
-//! Breiman, Friedman, Olshen and Stone, "Classification and Regression Trees" (1984), with Gini's impurity. Where they prune, a
-//! parting here has to beat the best parting of shuffled points, as in Hothorn, Hornik and Zeileis (2006): no parting, no story.
+//! Breiman, Friedman, Olshen and Stone, "Classification and Regression Trees" (1984), with Gini impurity. Instead of pruning, a
+//! split must beat the best split of permuted points, as in Hothorn, Hornik and Zeileis (2006).
 
 use super::bounds::{Bounds, Limit};
 use super::cases::{CaseCount, Cases, InputValues};

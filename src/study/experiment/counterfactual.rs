@@ -1,5 +1,5 @@
-//! The rule that a question is about, beside its absence: the replicates of a result folder are lived once more without it, under
-//! the same dice, and what differs is a table of the folder.
+//! Measures the effect of the rule under study: repeats a result folder's runs without it, using common random numbers, and
+//! writes the differences as a table.
 
 use super::Progress;
 use super::compare::{Changes, Contest, Heat, contrasts, gather};

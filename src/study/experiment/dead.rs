@@ -1,7 +1,7 @@
-//! Which parameters of a scenario move nothing: each is given other values, one at a time, under the same dice.
+//! Finds parameters that have no effect, by varying one at a time with common random numbers.
 //!
-//! A parameter that moves no metric, at the end or at any reporting date, is ignored, or the scenario has nothing for it to act
-//! on: attention in a group that is asked for nothing, a stage whose guard never holds.
+//! A parameter that changes no metric, at the end or at any reporting date, is either ignored or has nothing to act on: the
+//! attention of a group that is never consulted, or a stage whose guard never holds.
 
 use crate::error::Error;
 use crate::runs::{Pool, Run, Status, Worker};

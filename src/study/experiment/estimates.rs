@@ -1,4 +1,4 @@
-//! `sensitivity.csv`: every estimate of what an outcome depends on, one a row.
+//! `sensitivity.csv`: one row per sensitivity estimate.
 
 use super::reform::Reforms;
 use super::sensitivity::Sensitivity;

@@ -1,4 +1,4 @@
-//! From one run to an answer: many replicates, in parallel, whose results do not depend on how they were worked off.
+//! Experiments: many parallel runs whose results do not depend on how they were scheduled.
 //!
 //! ```text
 //!   plan -> pool (any order, any threads) -> plan order again -> one writer -> result folder

@@ -1,4 +1,4 @@
-//! From a result folder back to its runs: with the copies of scenario and experiment that it keeps, any row can be made again.
+//! Rebuilds any run of a result folder from its stored copies of the scenario and experiment.
 
 use super::stored;
 use crate::error::{Error, refusal};

@@ -1,12 +1,12 @@
-//! Which rule to change first: every change of one rule is tried under the same dice, with people and adversary as they are.
+//! Ranks single rule changes, using common random numbers and leaving members and the adversary unchanged.
 //!
 //! ```text
 //!   all changes, n runs each --> the few that seem best --> 5 n other runs each --> paired differences, the best first
 //! ```
 //!
 //! # Why
-//! The best of a hundred changes has had luck too. So what is told comes from runs that had no part in the screening, and its
-//! intervals hold for all finalists together (Bonferroni), whichever of them then comes first.
+//! The best of a hundred changes is partly favoured by noise. The reported results therefore come from runs not used in
+//! screening, and the intervals hold for all finalists simultaneously (Bonferroni), whichever ranks first.
 
 use super::tornado::LEVEL;
 use crate::error::Error;

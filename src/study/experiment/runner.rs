@@ -1,4 +1,4 @@
-//! From a scenario to a finished result folder: claim, run what is missing, write in plan order, finish.
+//! Runs a scenario into a result folder: claims it, simulates missing runs, writes in plan order, finishes.
 
 use super::compare::differences;
 use super::counterfactual::{beside, counterfactual};

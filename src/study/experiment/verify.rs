@@ -1,4 +1,4 @@
-//! Whether a result folder is what its scenario gives: its files against the hash in its manifest, and rows of it made again.
+//! Verifies a result folder: checks its files against the manifest's hashes and recomputes rows.
 
 use super::origin::{Origin, each_line};
 use super::sweep::Bench;

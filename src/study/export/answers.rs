@@ -1,4 +1,4 @@
-//! Tables that are made from the tables of a result folder: what its settings say, and how they differ from the baseline.
+//! Tables derived from a result folder: results by setting, and differences from the baseline.
 
 use crate::folder::column_names;
 use crate::folder::columns::{OF_CONTRASTS, OF_SUMMARY, OF_WORST};

@@ -1,4 +1,4 @@
-//! The tables and pictures of the end of runs of one scenario, made from the rows.
+//! Builds the final tables and plots from the runs of one scenario.
 
 use super::sweep::{Ending, finish_raw, tell};
 use crate::error::Error;

@@ -1,6 +1,6 @@
-//! What is made of finished rows for people: the tables of the end, pictures, and the page of a brief.
+//! Turns finished rows into final tables, plots and the page of a brief.
 //!
-//! Nothing here runs anything, and no number waits for a picture.
+//! Nothing here simulates, and no number waits for a plot.
 
 pub mod answers;
 pub mod brief;

@@ -1,4 +1,4 @@
-//! Pictures that somebody asked for: what they are drawn from.
+//! The data for plots that a user requests.
 
 use crate::error::Error;
 use folkmoot_base::power::Estimate;

@@ -1,4 +1,4 @@
-//! Which files a plot is written as.
+//! The file formats in which a plot is written.
 
 /// Which files a plot is written as. No table depends on it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -1,5 +1,5 @@
-//! Files that are either as they were or wholly new: written under a temporary name, then renamed. A link is never followed, for what
-//! it leads to is not ours: renaming takes its place, and what is written in place is refused.
+//! Atomic file writes: write under a temporary name, then rename. Links are never followed, since their targets are not
+//! Folkmoot's: a rename replaces the link, and an in-place write is rejected.
 
 use crate::error::{Error, refusal};
 use std::fs::{self, File, OpenOptions};

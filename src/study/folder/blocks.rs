@@ -1,17 +1,16 @@
-//! Rows of a run under way, laid on their side: block after block of so many rows, and in a block one column after the other.
+//! Columnar storage for an unfinished experiment: blocks of a fixed number of rows, each stored column by column.
 //!
 //! ```text
 //!   "folkmoot" | n_values || words | place, value of each field | a column of ROWS | another | ... | check || ...
 //! ```
 //!
-//! Every field is 8 bytes, little end first, as in the journal: the point, the replicate, the status, then values; a value that is
-//! absent is a NaN. A column that is the same in every row of a block has no place, only its value. Places count words from the
-//! block's beginning.
+//! Every field is 8 bytes, little-endian, as in the journal: point, replicate, status, then values; a missing value is NaN. A
+//! column that is constant in a block has no place (offset), only its value. Places count words from the start of the block.
 //!
 //! # Why
-//! The tables of the end are made column by column. Reading one column out of rows touches every row for eight bytes of it; out
-//! of blocks it is a few pieces, so that memory stays flat and millions of rows are read once. Half of the columns of a usual block
-//! are one number or none at all.
+//! The final tables are built by column. Reading a column from rows touches every row for eight bytes; from blocks it takes a
+//! few reads, so memory stays constant and millions of rows are read once. Half the columns of a typical block are constant or
+//! empty.
 
 use super::journal::{self, HEAD, HEADER_LEN};
 use super::tail::Tail;

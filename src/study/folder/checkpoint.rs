@@ -1,5 +1,5 @@
-//! Steps of a study under way, kept in a file so that an interruption loses none: a line that says what is studied, then one sealed
-//! line of JSON for each step. A reader of JSON may round numbers: floats that must come back as they were are kept as their bits.
+//! Checkpoints a study so that an interruption loses no step: a line identifying the study, then one sealed JSON line per step.
+//! JSON readers may round numbers, so floats that must round-trip are stored as their bits.
 
 use super::atomic;
 use super::lock::Lock;

@@ -1,5 +1,5 @@
-//! Who may write where. A folder with results is never overwritten unasked, a folder with anything else never at all, and
-//! no two processes ever write into one.
+//! Claims a result folder for writing. Results are overwritten only on request, other contents never, and no two processes write
+//! to the same folder.
 //!
 //! ```text
 //!              | nothing | complete, same scenario | not complete, same | another scenario | not ours
@@ -8,8 +8,8 @@
 //!   --force    | start   | start over              | start over         | start over       | refused
 //! ```
 //!
-//! To start over is to write down what is run first: old results go when that is on the disk, and only what is [`super::ours`].
-//! The folder itself may be a link to another, which is then somebody's wish; no link inside is followed.
+//! Starting over first records what will be run; only once that is on disk are old results removed, and only files that Folkmoot
+//! wrote (see `owned_files`). The folder itself may be a link, but no link inside it is followed.
 
 use super::earlier::EARLIER;
 use super::lock::Lock;

@@ -1,7 +1,7 @@
-//! Tables and pictures that somebody asked for: made from results afterwards and left beside them, or alone in a folder.
+//! Writes requested tables and plots, beside existing results or in a folder of their own.
 //!
-//! What is there and not as we wrote it gets another name. Beside results their manifest says how we wrote it; elsewhere a list of
-//! hashes does, as `sha256sum` writes it.
+//! An existing file that differs from what Folkmoot wrote is renamed. The manifest records what was written; outside a result
+//! folder, a list of hashes in `sha256sum` format does.
 
 use super::atomic;
 use super::claim::{Folder, PATIENCE};

@@ -1,4 +1,4 @@
-//! Rows that are there already, by run: those of a finished sweep that is extended.
+//! Looks up, by run, the existing rows of a finished sweep that is being extended.
 
 use super::{Layout, atomic, journal, rows};
 use crate::error::{Error, refusal};

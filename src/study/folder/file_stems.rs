@@ -1,4 +1,4 @@
-//! File names made of other people's names: readable, and each a file of its own on every disk.
+//! Turns users' names into readable file names that are distinct on every file system.
 
 use std::collections::BTreeSet;
 

@@ -1,7 +1,7 @@
-//! Tables once more as Parquet, from the CSV that is there: the same names in the same order, and types instead of text.
+//! Converts CSV tables to Parquet, with the same columns in the same order but typed.
 //!
-//! A number is a DOUBLE, a count an INT64, all else a string; an empty cell is null. Groups of rows are bounded, so that memory is
-//! flat. The same table gives the same bytes.
+//! A number is a DOUBLE, a count an INT64, all else a string; an empty cell is null. Row groups are bounded, so memory stays
+//! constant. The same table gives the same bytes.
 
 use super::{Folder, Manifest, POINTS, RAW, owned_files};
 use crate::error::{Error, refusal};

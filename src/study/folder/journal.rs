@@ -1,10 +1,10 @@
-//! The binary sidecar of a run under way: records of fixed length, one per run, each with its own checksum.
+//! The binary journal of an unfinished experiment: one fixed-length record per run, each with a checksum.
 //!
 //! ```text
 //!   "folkmoot" | n_values || point | replicate | status | value ... value | check || ...
 //! ```
 //!
-//! Every field is 8 bytes, little end first. A value that is absent is a NaN; no kept value ever is one.
+//! Every field is 8 bytes, little-endian. A missing value is NaN; no stored value ever is.
 
 use crate::runs::{Run, Status};
 use folkmoot_base::dice::Key;

@@ -1,4 +1,4 @@
-//! The shape of rows: what a run says as a line of `runs.csv`, and back.
+//! Converts a run's results to a line of `runs.csv`, and back.
 
 use super::blocks;
 use super::columns::{OF_RUNS, column_names};

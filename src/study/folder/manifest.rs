@@ -1,4 +1,4 @@
-//! `manifest.json`: what ran, from what, how far it is, and the hash of everything else in the folder.
+//! `manifest.json`: what was run, its inputs, its progress, and the hash of every other file in the folder.
 
 use super::columns::TIMING;
 use super::owned_files::{self, Hashes};

@@ -9,9 +9,9 @@
 //!                                                                      without.csv     what differs without a rule, if one is named
 //! ```
 //!
-//! Every byte but those of `manifest.json` and `timing.csv` depends on scenario, seed and number of replicates only.
-//! While a run is under way a binary sidecar keeps what the tables of the end are made of, so that memory stays flat and a
-//! run can be taken up where a crash left it.
+//! Except for `manifest.json` and `timing.csv`, every byte depends only on the scenario, seed and number of replicates. During
+//! an experiment, a binary sidecar holds the data for the final tables, so memory stays constant and work can resume after a
+//! crash.
 
 mod atomic;
 mod blocks;

@@ -1,4 +1,4 @@
-//! Names in a result folder that those above fill: the folder has to know them, to tell what is ours.
+//! Names of files that higher modules write, listed here so that they are recognised as Folkmoot's.
 
 /// The table of a result folder: without the rule, and with it.
 pub const WITHOUT: &str = "without.csv";

@@ -1,4 +1,4 @@
-//! Numbers in files: the shortest text that reads back as the same number, and nothing for what is absent.
+//! Formats numbers for files: the shortest text that round-trips, and empty for a missing value.
 
 use std::fmt::Write;
 

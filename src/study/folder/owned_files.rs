@@ -1,8 +1,8 @@
-//! What in a result folder is ours: the names that we give to files, and whether what lies under one is still what we wrote.
+//! Identifies the files in a result folder that Folkmoot wrote, and whether they are unchanged.
 //!
-//! The manifest of finished results has the hash of every file. A file under a name of ours that is not in it, or has another hash,
-//! is somebody else's: it is never removed, and where its name is needed it gets another one ([`super::atomic::set_aside`]).
-//! While results are under way, and in folders of versions that kept no hashes, names decide.
+//! A finished manifest has every file's hash. A file with a Folkmoot name that is unlisted or has another hash is the user's: it
+//! is never removed, only renamed if its name is needed ([`super::atomic::set_aside`]). For unfinished results, and for versions
+//! that kept no hashes, names decide.
 
 use super::columns::{COLUMNS, TIMING};
 use super::earlier::EARLIER;

@@ -1,7 +1,7 @@
-//! A table of text as Parquet.
+//! Writes a text table as Parquet.
 //!
 //! # Why
-//! Without a dictionary for numbers: nearly every one is another, and a dictionary that is given up halfway is only slower.
+//! Numbers are not dictionary-encoded: nearly all are distinct, and abandoning a dictionary halfway is slower.
 
 use super::format::{Axes, Holds};
 use crate::error::Error;

@@ -1,4 +1,4 @@
-//! Numbers of all runs together: what one run is too short to tell.
+//! Statistics pooled over all runs, where one run is too short to estimate them.
 //!
 //! # Why
 //! With few decisions in a run, the groups that happened to be decisive are far from any split; the mean of that distance over

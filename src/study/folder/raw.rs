@@ -1,7 +1,7 @@
-//! `series_raw.csv`: the course of every single run, a row per run and reporting date.
+//! `series_raw.csv`: the time series of every run, a row per run and reporting date.
 //!
-//! Parts of a sweep have it where the experiment asks for a series, so that `folkmoot merge` can tell how all runs spread; elsewhere
-//! only `--series raw` writes it: it may be a hundred times as long as `runs.csv`, and take longer than the runs.
+//! Shards write it if the experiment asks for a series, so that `folkmoot merge` can compute the spread over all runs. Otherwise
+//! only `--series raw` does: it may be a hundred times as long as `runs.csv`, and take longer than the runs.
 
 use super::layout::Layout;
 use super::number::{cell, push_cell};

@@ -1,9 +1,9 @@
-//! `runs.csv` and its sidecar, written side by side, one run at a time. A row counts when both hold it whole.
+//! Writes `runs.csv` and its sidecar together, one run at a time. A row counts once it is complete in both.
 //!
 //! ```text
 //!   row -> runs.csv        the table
 //!      \-> runs.partial    the journal: what the table says, as numbers and with a checksum
-//!            \-> runs.blocks    full blocks of it, laid on their side; then the journal begins anew
+//!            \-> runs.blocks    full blocks of it, stored by column; then the journal restarts
 //! ```
 
 use super::blocks::{Blocks, laid_down};

@@ -1,4 +1,4 @@
-//! Tables as text: UTF-8, a comma between cells, quotes only where needed, no index. No cell is a formula: see [`folkmoot_base::text`].
+//! CSV tables: UTF-8, comma-separated, quoted only where needed, no index. No cell is a formula: see [`folkmoot_base::text`].
 
 use crate::error::Error;
 use csv::StringRecord;

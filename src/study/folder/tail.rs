@@ -1,4 +1,4 @@
-//! A file that grows at its end, and the length of it that is known to be whole.
+//! An append-only file, and the length of it known to be complete.
 
 use super::atomic;
 use crate::error::Error;

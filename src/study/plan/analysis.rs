@@ -1,4 +1,4 @@
-//! What an experiment wants told at its end beside a table: where something happens, and what differs from a baseline.
+//! The final analyses that an experiment requests: where cases occur, and what differs from a baseline.
 //!
 //! ```toml
 //! cases    = "drained_share > 15%"                                  # `folkmoot discover` says where

@@ -1,10 +1,10 @@
-//! An axis: a path of the scenario, and the values that it takes there.
+//! An experiment axis: a scenario path and the values that it takes.
 //!
 //! ```toml
 //! "captured.drained_above" = ["10%", "20%"]                      # values, tables and lists among them
 //! "people.core.count"      = { from = 3, to = 7, step = 2 }      # a range
 //! "decisions.a.route.b.optimistic.window" = { from = 1, to = 14, step = 1, unit = "days" }
-//! "people.core.context"    = { uniform = [0.2, 0.8] }            # a law, for designs that sample
+//! "people.core.context"    = { uniform = [0.2, 0.8] }            # a distribution, for designs that sample
 //! "people.core.theta"      = { uniform = [0.1, "core.context"] } # a bound may be an axis above: see `between`
 //! ```
 

@@ -1,4 +1,4 @@
-//! An axis between two bounds of which another axis sets one: no more objections than there are partners.
+//! An axis with a bound set by another axis, such as no more objections than partners.
 //!
 //! ```toml
 //! "people.partners.count" = { from = 2, to = 6, step = 1 }
@@ -6,7 +6,7 @@
 //! "people.partners.theta" = { uniform = [0.1, "partners.context"] }
 //! ```
 //!
-//! The other axis stands above it in the same table. A design stays in the unit cube; bounds are applied after, row by row.
+//! The other axis must come earlier in the same table. The design stays in the unit cube; bounds are then applied row by row.
 
 use super::axis::{Axis, Domain, Form, Value, at, stepped};
 use super::named;

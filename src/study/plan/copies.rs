@@ -1,4 +1,4 @@
-//! What a result folder keeps of its experiment: a pair of files that gives the same sweep again, wherever the folder goes.
+//! The pair of files that a result folder keeps so that its sweep can be reproduced anywhere.
 
 use super::design::Design;
 use super::file::{Experiment, Section};

@@ -1,8 +1,8 @@
-//! The dice of worlds: all that is compared within a world shares them, another world has others.
+//! Seeds for worlds: everything compared within a world shares random numbers; other worlds use different ones.
 //!
-//! A world is a unit of chance. It is a row of `[worlds]`, a whole walk or block of a design for sensitivity, and, where levers are
-//! sampled without worlds, each sampled point. A thousand sampled points are then a thousand organisations, and not one organisation
-//! under a thousand rules, whose luck would be taken for a law. Levers that are listed share the scenario's own dice.
+//! A world is an independent sampling unit: a row of `[worlds]`, a whole walk or block of a sensitivity design, or each point
+//! where levers are sampled without worlds. A thousand sampled points are then a thousand organisations, not one whose noise
+//! would be mistaken for an effect. Listed levers share the scenario's own seed.
 //!
 //! The seed of a world comes from its values, not from its number: more worlds change no earlier one, on any shard.
 

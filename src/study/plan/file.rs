@@ -1,4 +1,4 @@
-//! What an experiment file says: a scenario, what is varied in it, and how sure the answer shall be.
+//! The experiment file: a scenario, what is varied in it, and the required precision.
 //!
 //! ```toml
 //! schema     = 1

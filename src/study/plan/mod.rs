@@ -1,12 +1,12 @@
-//! What an experiment is going to run: from its file to its points, and the order of their runs.
+//! Plans an experiment: from its file to its design points and the order of their runs.
 //!
 //! ```text
 //!   file -> axes -> design -> settings of levers x worlds -> points, each a whole scenario -> plan -> schedule
 //! ```
 //!
-//! Replicate `r` meets the same dice at every setting of the levers in a world: what differs is the rule. Another world has other
-//! `dice`. A point is known by the hash of its scenario, so that more points or replicates change no row that is there.
-//! Nothing here runs anything or writes anything.
+//! Within a world, replicate `r` uses the same random numbers at every setting, so only the rules differ; other worlds use
+//! others (`dice`). A point is identified by its scenario's hash, so adding points or replicates changes no existing row.
+//! Nothing here runs or writes anything.
 
 mod analysis;
 mod axis;

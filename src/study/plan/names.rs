@@ -1,4 +1,4 @@
-//! What people call an axis: as the author says, else by what this page knows, else its path in words.
+//! The display name of an axis: the author's, else a built-in one, else its path in words.
 
 use std::collections::BTreeMap;
 

@@ -1,4 +1,4 @@
-//! From an experiment to its points: every one a whole scenario, read by the same reader, before the first run.
+//! Expands an experiment into design points, each parsed as a complete scenario before the first run.
 
 use super::analysis::{self, Analysis};
 use super::axis::{Value, all_shown};

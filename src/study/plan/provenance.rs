@@ -1,4 +1,4 @@
-//! How the rows of a finished sweep were made, from the copy of the experiment that its folder keeps.
+//! Recovers the design of a finished sweep from the copy of the experiment in its folder.
 
 use super::axis::{Value, all_shown};
 use super::cube::Sample;

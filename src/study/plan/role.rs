@@ -1,4 +1,4 @@
-//! Levers and worlds: what designers choose, and what they meet.
+//! The role of an axis: a lever, which designers choose, or a world, which they do not.
 
 /// What an axis is to a designer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,4 +1,4 @@
-//! The runs of one round, in order, without a list of them: millions would not fit into memory.
+//! Enumerates the runs of one round in order, without storing them: millions would not fit in memory.
 
 use super::Shard;
 

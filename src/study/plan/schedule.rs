@@ -1,8 +1,7 @@
-//! Which runs there are, in order: replicate by replicate, each at every point, so that a sweep that is stopped early has every
-//! point equally often.
+//! Orders a sweep's runs: replicate by replicate, each at every point, so that a sweep stopped early covers all points equally.
 //!
-//! With a target there are rounds: all points to the least number, then those that need more, batch by batch. Which those are is
-//! decided by the rows so far, so a sweep that is taken up again decides the same.
+//! With a precision target, runs go in rounds: the minimum at all points, then batches where more are needed. The rows so far
+//! determine which, so a resumed sweep makes the same choices.
 
 use super::replicates::{Look, Replicates};
 use super::round::{Job, Round};

@@ -1,4 +1,4 @@
-//! A part of a sweep, for one job of a cluster.
+//! A shard: the part of a sweep for one cluster job.
 
 /// Part `number` of `of`, counted from 0.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,4 +1,4 @@
-//! What is wrong with an experiment as a whole, said where the experiment says it.
+//! Errors in an experiment as a whole, located in its file.
 
 use super::axis::{Domain, Form, Value};
 use super::constraint::Constraint;

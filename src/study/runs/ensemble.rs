@@ -1,4 +1,4 @@
-//! These scenarios, these replicates, these metrics, under the same dice: rows in memory, for studies that keep no folder of runs.
+//! Runs scenarios with common random numbers and keeps their metrics in memory, for studies without a folder of runs.
 
 use super::{Pool, Run, Worker, in_order};
 use crate::error::Error;

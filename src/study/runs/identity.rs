@@ -1,4 +1,4 @@
-//! What makes two results the same thing: hashes of content, never of paths, positions or dates.
+//! Identifies results by hashes of content, never of paths, positions or dates.
 
 use super::MODEL_VERSION;
 use folkmoot_model::scenario::identifying_text;

@@ -1,4 +1,4 @@
-//! What this machine can give: threads and memory. It decides whether anything is run, never what comes out.
+//! The available threads and memory. They decide whether anything is run, never the results.
 
 use crate::error::{Error, refusal};
 use folkmoot_model::scenario::in_bytes;

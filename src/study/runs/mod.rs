@@ -1,4 +1,4 @@
-//! Replicates, one by one and on many threads, and what each is known by.
+//! Executes runs, singly or on many threads, and identifies each.
 //!
 //! ```text
 //!   jobs -> pool (any order, any threads) -> worker -> run -> order of the jobs again

@@ -1,4 +1,4 @@
-//! Jobs worked off by many threads in any order, and handed on one by one in plan order.
+//! A thread pool that runs jobs in any order and delivers their results in plan order.
 //!
 //! ```text
 //!   threads claim jobs --> [ done, waiting for its turn ... at most WINDOW ] --> one taker, in order

@@ -1,4 +1,4 @@
-//! One replicate: the loop that the caller owns, and what it leaves behind. A run that fails becomes a row, never an end.
+//! Simulates one run in a loop that the caller owns. A failed run becomes a row and never stops the study.
 
 use super::Stopwatch;
 use folkmoot_model::engine::Simulation;

@@ -1,5 +1,5 @@
-//! Changes of one rule that a board could adopt: every number of a route halved and doubled, and safeguards that are not there yet.
-//! Each is an edit of the scenario; what that refuses, or `check` would warn of without a run, is no advice.
+//! Candidate rule changes: every number of a route halved and doubled, and missing safeguards. Each is an edit of the scenario,
+//! dropped if it is invalid or if `check` would warn of it without a run.
 
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::rules::{Asks, Flaw};

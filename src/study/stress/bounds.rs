@@ -1,7 +1,7 @@
-//! What it takes to get through each stage by force, before anybody acts: so that nothing found is not read as safety.
+//! The static cost of forcing each stage, so that a search that finds nothing is not mistaken for safety.
 //!
-//! The rule itself is asked. Seats are taken by what they weigh for their price, which is the cheapest way where all weigh alike, and
-//! nearly so where they do not.
+//! The rule itself is evaluated. Seats are bought in order of weight per price, which is cheapest when weights are equal and
+//! nearly so otherwise.
 
 use folkmoot_base::power::passes;
 use folkmoot_base::rules::quorum::least;

@@ -1,4 +1,4 @@
-//! One run of one plan, in whole numbers, and what it is worth to somebody with a goal.
+//! The integer results of one run of an attack plan, and their value under a given goal.
 
 use folkmoot_base::rules::optimistic::Ground;
 use folkmoot_base::units::{GroupId, Money, ProposalId, Ratio, Tick, Ticks, share_of};

@@ -1,8 +1,8 @@
-//! Plans are run: each is an edit of the scenario, read like any other, so that whatever is found can be written down and run again.
+//! Evaluates attack plans. Each is an ordinary edit of the scenario, so any plan found can be saved and run again.
 //!
 //! # Why
-//! A search is a pure function of what its runs gave. So nothing of it is saved but those: after an interruption it begins again, and
-//! finds the runs that it asks for in the journal.
+//! A search is a pure function of its runs' results, so only those are saved. After an interruption it restarts and reads those
+//! runs from the journal.
 
 use super::episode::Episode;
 use super::{Goal, Plan, Terms};

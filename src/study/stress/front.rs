@@ -1,4 +1,4 @@
-//! What one group can do at one kind of decision.
+//! An attack front: what one group can do at one kind of decision.
 
 use super::{Goal, Plan, Terms, two_digits};
 use folkmoot_base::rules::Asks;

@@ -1,13 +1,13 @@
-//! The changes that help most: first against the plans that are known, then against an adversary who plans anew; and what each costs
-//! where nobody attacks.
+//! Finds the most helpful rule changes: first against known attacks, then against an adversary who replans; and the cost of each
+//! when nobody attacks.
 //!
 //! # Why
-//! Changes are ranked by what the adversary keeps, not by what it takes: losses of plans that pay alike lie far apart. Every winner is
-//! tried under every other change, or the change whose search was unluckiest would look best.
+//! Changes are ranked by what the adversary keeps, not what it takes: equally profitable plans cause very different losses.
+//! Every winning plan is tried under every other change, or the change with the least successful search would look best.
 //!
-//! Two adversaries plan anew, and count alike: one with the means that are enough today, one with as much as it needs. Against the
-//! second alone most changes tie, since whoever can buy every seat gets through any rule; the first alone would flatter a change that
-//! only makes an attack a little dearer.
+//! Two adversaries replan, with equal weight: one with the budget that suffices today, one with as much as it needs. Against the
+//! second alone most changes tie, since buying every seat defeats any rule; the first alone would flatter a change that only
+//! makes an attack slightly more expensive.
 
 use super::amendments::{self, Amendment};
 use super::evaluator::{Halt, Lab, under_attack};

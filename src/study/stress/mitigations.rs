@@ -1,4 +1,4 @@
-//! What changes of the rules do under attack, and what they cost in peace.
+//! The effect of rule changes under attack, and their cost without one.
 
 use super::Terms;
 use super::amendments::Amendment;

@@ -1,13 +1,13 @@
-//! Stress: how would somebody break a rule set, what would it cost, and which change helps most?
+//! The attack search: how a rule set can be broken, at what cost, and which change helps most.
 //!
 //! ```text
-//!   space ---> search ---> verdict        holes     the best plan of each idea, and the cheapest success
-//!   (plans)    (races)     (fresh dice)   remedies  one amendment each: against that plan, against a new one, and what it costs
-//!       \________ lab ________/           gate      limits that must hold
+//!   space ---> search ---> verdict        attacks      the best plan of each idea, and the cheapest success
+//!   (plans)    (races)     (fresh seeds)  mitigations  one amendment each: against that plan, against a new one, and its cost
+//!       \_____ evaluator _____/           gate         limits that must hold
 //! ```
 //!
-//! What is found is a lower bound: a search shows that an organisation can fall, never that it cannot. Effort is counted in runs and not
-//! in seconds, so the answer is the same on every machine.
+//! Results are lower bounds: a search can show that an attack exists, never that none does. Effort is counted in runs, not
+//! seconds, so the answer is the same on every machine.
 
 mod amendments;
 mod bounds;

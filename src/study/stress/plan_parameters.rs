@@ -1,4 +1,4 @@
-//! The numbers of a plan are turned by factors, and always come to rest on two digits: whatever is found reads as a person would write it.
+//! Scales an attack plan's parameters by factors and rounds them to two digits, so that plans read as if written by hand.
 
 use super::Plan;
 use folkmoot_base::units::{DAY_MS, Money, Ratio};

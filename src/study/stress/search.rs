@@ -1,4 +1,4 @@
-//! The steps of a search, each with its part of the runs.
+//! The steps of the attack search, each with its share of the runs.
 //!
 //! ```text
 //!   screen   every opening once
@@ -8,12 +8,12 @@
 //!            drop what is not needed; a last race gives the order             5 twentieths
 //!   insure   the best few, with a recruit in reserve
 //!   others   ideas that bring less, or cost less, climb without becoming the best one
-//!   alone    where all of those need a ring, the best that one person can do
+//!   alone    where all of those need collusion, the best that one person can do
 //! ```
 //!
 //! # Why
-//! Numbers, moves and people change in one climb, not numbers by CMA-ES and the rest apart: most numbers are best at an edge, some help
-//! only together with another move, and in a few dozen noisy generations no covariance is learnt.
+//! Numbers, moves and people change in one hill climb, rather than numbers separately by CMA-ES: most numbers are best at a
+//! bound, some help only with another move, and a few dozen noisy generations cannot estimate a covariance.
 
 use super::Plan;
 use super::evaluator::Halt;

@@ -1,4 +1,4 @@
-//! All plans that can be written against a rule set: where a search begins, and what lies next to a plan.
+//! The space of attack plans against a rule set: starting points, and each plan's neighbours.
 
 use super::front::Front;
 use super::plan_parameters::Gauge;

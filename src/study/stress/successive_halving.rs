@@ -1,8 +1,8 @@
-//! Plans are compared in races: all meet the same dice, the better part goes on, and every heat has dice that none before it had.
+//! Compares attack plans in rounds with common random numbers: the best advance, and each round uses fresh numbers.
 //!
 //! # Source
-//! Successive halving (Karnin, Koren and Somekh 2013), by thirds. That the best of each idea is kept is from MAP-Elites (Mouret and
-//! Clune 2015): without it a search refines variants of the second-best hole and loses the best.
+//! Successive halving (Karnin, Koren and Somekh 2013), by thirds. Keeping the best of each idea is from MAP-Elites (Mouret and
+//! Clune 2015): without it a search refines variants of the second-best attack and loses the best.
 
 use super::episode::Episode;
 use super::evaluator::{Halt, Lab};

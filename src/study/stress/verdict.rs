@@ -1,4 +1,4 @@
-//! What a plan does, on dice that no search has seen: the only numbers that anybody is shown.
+//! Evaluates an attack plan on random numbers that no search used. Only these results are reported.
 
 use super::episode::Episode;
 use super::evaluator::{Halt, under_attack};

@@ -1,4 +1,4 @@
-//! What a folder says beside its tables: name, question, seed. All of it may be missing.
+//! A result folder's optional metadata: name, question and seed.
 
 use crate::folder::{Manifest, RUNS};
 use crate::plan::Design;

@@ -1,9 +1,9 @@
-//! Sampled levers: what one of them does with the others held.
+//! Regression adjustment: one sampled lever's effect with the others fixed.
 //!
-//! Where levers were drawn together, the settings of one meet other values of the rest. What these do is noise to the comparison, and
-//! may be many times what is asked for. As far as it is linear it is taken out: a regression within each setting says how much a metric
-//! moves there with each of the other levers, and every draw is put where they have their mean. The spread that is left is widened by
-//! what the regression used up, so that intervals stay as sure as they say.
+//! When levers are sampled together, the settings of one meet different values of the rest. That adds noise, which may be many
+//! times the effect of interest. Its linear part is removed: a regression within each setting estimates the metric's slope on
+//! each other lever, and every draw is adjusted to their means. The residual spread is widened for the lost degrees of freedom,
+//! so that intervals keep their stated coverage.
 //!
 //! # Source
 //! Fisher's analysis of covariance (1932); with slopes of their own for each setting it is good for any shape of effect where levers

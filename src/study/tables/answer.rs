@@ -1,4 +1,4 @@
-//! What one metric says of several settings: how each does, how it differs from the baseline, which may be the best.
+//! One metric across settings: each result, its difference from the baseline, and which may be best.
 
 use super::adjustment::held;
 use super::{Column, Measure, Over, Settings, Tables};

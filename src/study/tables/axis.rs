@@ -1,4 +1,4 @@
-//! An axis as the tables show it: its path, what it is to a designer, and its values as numbers where they are numbers.
+//! An axis as read from the tables: its path, its role, and its values, parsed as numbers where possible.
 
 use crate::plan::Role;
 use folkmoot_model::scenario::{Scale, quantity};

@@ -1,4 +1,4 @@
-//! How metrics go over time: `series.csv`, by settings of levers.
+//! Reads time series from `series.csv`, by lever setting.
 
 use super::read::{self, Cells, number};
 use super::{Settings, Tables};

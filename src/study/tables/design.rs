@@ -1,4 +1,4 @@
-//! The rows of a design, where several of them are one point.
+//! The rows of a design in which several rows share a point.
 
 use super::Tables;
 use super::read::{Cells, no_column};

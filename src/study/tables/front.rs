@@ -1,4 +1,4 @@
-//! Two metrics at once: which settings no other beats, and of which that is not sure.
+//! The Pareto front of two metrics: the undominated settings, and the uncertain ones.
 
 use super::adjustment::held;
 use super::{Column, Settings, Tables};

@@ -1,4 +1,4 @@
-//! A metric as the tables show it: its id, and what the dictionary beside them, or the registry, says of it.
+//! A metric as read from the tables: its id, and its description in the data dictionary or the registry.
 
 use folkmoot_base::stats::Kind;
 use folkmoot_model::metrics::{self, Better, Column, Unit, families};

@@ -1,4 +1,4 @@
-//! What a result folder says, read from its tables alone.
+//! Reads and analyses a result folder from its tables alone.
 //!
 //! ```text
 //!   runs.csv, points.csv, columns.csv -> axes, points, rows, metrics -> settings x blocks -> answers
@@ -7,7 +7,7 @@
 //! Nothing here knows how the rows were made: the folder of a sweep, of runs of one scenario, of parts that were put together, or
 //! another program's tables with the same columns are read alike. Nothing here runs anything or writes anything.
 //!
-//! # The same elsewhere
+//! # Other tools
 //!
 //! Tables are tidy: UTF-8, a comma between cells, a header, an empty cell for what is undefined, and `columns.csv` for what each column
 //! means. `docs/guides/analyse-results.md` links to scripts that read them in pandas, polars, DuckDB and R, and to one for

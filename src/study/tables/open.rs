@@ -1,4 +1,4 @@
-//! Opening a result folder: what makes it one, which columns are axes and which are metrics, which rows count.
+//! Opens a result folder: recognises it, separates axes from metrics, and selects the rows that count.
 
 use super::read::{self, Cells};
 use super::{About, Axis, Measure, Point, Tables};

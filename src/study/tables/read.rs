@@ -1,4 +1,4 @@
-//! Cells of a CSV table, row by row, and the numbers in them. What does not fit is told with its line.
+//! Reads the cells and numbers of a CSV table row by row. Errors give the line.
 
 use super::Tables;
 use crate::error::{Error, refusal};

@@ -1,4 +1,4 @@
-//! Points sorted into settings of some axes, and into blocks: the same setting of all other axes in the same world.
+//! Groups points into settings of some axes, and into blocks: the same setting of all other axes in the same world.
 //!
 //! ```text
 //!              block 1   block 2   ...        a block is a world, and whatever else is not asked for
@@ -6,14 +6,14 @@
 //!   setting 2  point     point
 //! ```
 //!
-//! Settings are compared within a block, replicate by replicate. What then counts as one is a world, where a setting meets several that
-//! were drawn: they stand for all that may come. Worlds that somebody listed stand for themselves, and what counts is a replicate of
-//! each, as in an only world; levers that are not asked for are chosen, not drawn, and so
-//! are averaged over within it.
+//! Settings are compared within a block, replicate by replicate. If a setting meets several sampled worlds, the sampling unit is
+//! the world, since they represent all possible ones. Listed worlds represent only themselves, so the unit is a replicate of
+//! each, as with a single world; other levers are chosen, not sampled, and are averaged over within it.
 //!
-//! Where levers were sampled, few settings have a block in common: the other levers were drawn anew for each. What counts as one is
-//! then a draw of them, and settings are compared as groups of draws. Whatever the other levers do is in the interval, and no setting
-//! gets the credit for it. Where all draws met the same worlds, what these do to them all is in it too. Settings that met other worlds, but nothing else that differs, are compared as groups of runs.
+//! If levers were sampled, few settings share a block, because the other levers were redrawn for each. The unit is then a draw,
+//! and settings are compared as groups of draws. The interval includes the other levers' effects, so no setting is credited with
+//! them, and the common effect of any worlds that all draws share. Settings that differ only in their worlds are compared as
+//! groups of runs.
 
 mod compared;
 

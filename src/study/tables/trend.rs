@@ -1,4 +1,4 @@
-//! How a metric goes along one axis of a sampled design, whatever the other axes are: points near each other, taken together.
+//! A metric's trend along one axis of a sampled design, pooling nearby points regardless of the other axes.
 
 use super::{Axis, Levels, Tables};
 use crate::folder::LEVEL;

@@ -1,4 +1,4 @@
-//! Runs in which something is decided: how often it passes, and after how long.
+//! Validation runs of decisions: how often they pass, and after how long.
 
 use super::writer::{ALL, BEYOND, DAYS, Member, Stream, attention, body, body_of_unlike, merit, theta};
 use super::{Frequency, Observations, Plan, mean_of, watch, whole_days};

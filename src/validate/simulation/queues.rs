@@ -1,4 +1,4 @@
-//! Runs in which proposals wait: for time, for meetings, for a place.
+//! Validation runs in which proposals wait for a time, a meeting or a place.
 
 use super::writer::{ALL, BEYOND, DAYS, Member, Stream, body};
 use super::{Frequency, Observation, Observations, Plan, mean_of, watch, whole_days};

@@ -1,4 +1,4 @@
-//! Scenarios that are written from the inputs of a vector.
+//! Generates scenarios from a test vector's inputs.
 //!
 //! Everybody judges a proposal of merit `h` with context 1/2 and an error of its own: `(h + e) / 2` with `e` standard normal. So who
 //! objects below `-theta` does so with probability `Phi(-2 theta - h)`, and who votes says yes with probability `Phi(h)`.

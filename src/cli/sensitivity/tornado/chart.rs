@@ -1,4 +1,4 @@
-//! What the picture of a tornado is drawn from.
+//! Prepares the data for a tornado plot.
 
 use super::{Report, words};
 use crate::cli::number_format::{apart, behind, factor, full};

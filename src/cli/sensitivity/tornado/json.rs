@@ -1,4 +1,4 @@
-//! A tornado as one JSON object.
+//! JSON output of a tornado analysis.
 
 use super::{Report, words};
 use crate::cli::words::in_json;

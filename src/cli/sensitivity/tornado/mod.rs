@@ -1,4 +1,4 @@
-//! The tornado of a scenario: what it hangs on that nobody set on purpose.
+//! Tornado analysis: how sensitive a scenario is to values that nobody chose deliberately.
 
 mod chart;
 mod json;

@@ -1,4 +1,4 @@
-//! A tornado in plain words: the answer first, then a table for each outcome.
+//! Text output of a tornado analysis: the main finding, then a table per outcome.
 
 use super::Report;
 use crate::cli::number_format::{aligned, apart, behind, count, full, value};

@@ -1,4 +1,4 @@
-//! The questions that a comparison of rule sets rests on, and the numbers of a scenario that answer them.
+//! The questions behind a brief's assumptions, and the scenario parameters that answer them.
 
 /// Who asks a question, and could answer it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

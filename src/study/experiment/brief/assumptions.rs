@@ -1,7 +1,7 @@
-//! What a comparison of rule sets takes for granted, as questions that somebody who knows the organisation can answer.
+//! The assumptions of a brief, as questions that somebody who knows the organisation can answer.
 //!
-//! Every number of a scenario that is no rule belongs to one question; all numbers of a question are moved together, under every rule set
-//! that has them.
+//! Every scenario parameter that is not a rule belongs to one question. A question's parameters are varied together, in every
+//! rule set that has them.
 
 use super::asking::{Asker, KNOWN, MANY, MUCH, QUESTIONS, SHARE, Topic};
 use crate::experiment::tornado::{Direction, moved_together};

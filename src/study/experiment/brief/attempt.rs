@@ -1,4 +1,4 @@
-//! One dishonest request under every rule set: a typical one of those that end otherwise, never the most dramatic.
+//! Picks one dishonest proposal whose outcome differs between the rule sets: a typical one, never the most dramatic.
 
 use super::BriefRequest;
 use crate::error::Error;

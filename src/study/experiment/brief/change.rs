@@ -1,4 +1,4 @@
-//! The small change of a rule that makes the choice hold where an assumption would turn it.
+//! Finds a small rule change that preserves the recommendation where an assumption would reverse it.
 
 use super::trials::{Row, Trials};
 use super::{BriefRequest, CLOSELY, Switch, bounds};

@@ -1,5 +1,5 @@
-//! Which rule set to choose. What matters is looked at in order; whoever is worse by more than matters drops out, and what is left at the
-//! end is the choice. How sure that is, resamples of the trials tell: how often would as many others have chosen the same?
+//! Recommends a rule set. Criteria are applied in order, each eliminating the rule sets that are materially worse. Confidence is
+//! the share of resamples of the runs that give the same recommendation.
 
 use super::trials::{Means, Row, Trials};
 use super::{LEVEL, bounds};

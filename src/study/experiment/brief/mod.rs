@@ -1,11 +1,10 @@
-//! Rule sets side by side, for people who choose between them: what each of them does, which to choose, and which assumptions would turn
-//! that choice.
+//! The analysis behind a brief: how each rule set performs, which to choose, and which assumptions would reverse that choice.
 //!
 //! ```text
-//!   rule sets as they are                  --> trials under the same dice --> the choice
-//!   every question halved and doubled      --> the same, fewer            --> other choices? the whole table
-//!   those that seem to turn it             --> the same, many             --> switching values
-//!   every rule of the choice, there        --> the same, few, then many   --> a change that helps
+//!   rule sets as they are                  --> runs with common random numbers --> the choice
+//!   every question halved and doubled      --> the same, fewer                 --> other choices? the whole table
+//!   those that seem to reverse it          --> the same, many                  --> switching values
+//!   every rule of the choice, there        --> the same, few, then many        --> a change that helps
 //! ```
 //!
 //! # Source

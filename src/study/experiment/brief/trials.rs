@@ -1,4 +1,4 @@
-//! Many trials of several rule sets under the same dice, of which only what the page compares is kept.
+//! Runs several rule sets with common random numbers, keeping only what the brief compares.
 
 use crate::error::Error;
 use crate::runs::{Ensemble, Run, Status};

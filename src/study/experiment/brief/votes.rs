@@ -1,4 +1,4 @@
-//! Who has the last word on the money, on the first day and before anybody has left.
+//! Who has the final say over spending on the first day, before any member leaves.
 
 use folkmoot_base::rules::route::{Decider, Next, Route};
 use folkmoot_base::units::{Money, SourceId, StageId};

@@ -1,4 +1,4 @@
-//! Proposals whose fate differs between two rule sets: the same idea by its source and arrival number, submitted under both.
+//! Proposals whose outcome differs between two rule sets, matched by source and arrival number and submitted under both.
 
 use super::fate::{Fate, Passage};
 use folkmoot_model::event::Outcome;

@@ -1,4 +1,4 @@
-//! What a comparison under way keeps in its [`Checkpoint`]: one round for each replicate.
+//! The state that a comparison saves in its [`Checkpoint`]: one round per replicate.
 
 use super::{Contest, Heat};
 use crate::error::Error;

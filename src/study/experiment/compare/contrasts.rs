@@ -1,5 +1,5 @@
-//! Rule sets under the same dice, metric by metric: the table that `compare --out` writes, and `run` of a scenario that names the
-//! rule which its question is about.
+//! Paired differences between rule sets, by metric: the table written by `compare --out`, and by `run` when the scenario names a
+//! rule under study.
 
 use super::Comparison;
 use crate::error::Error;

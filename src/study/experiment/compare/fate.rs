@@ -1,4 +1,4 @@
-//! What became of every proposal of a run, stage by stage.
+//! Records the outcome of every proposal of a run, by stage.
 
 use folkmoot_base::rules::route::Ending;
 use folkmoot_base::units::{ProposalId, SourceId, StageId, Tick};

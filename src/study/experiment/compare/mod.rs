@@ -1,12 +1,12 @@
-//! Rule sets under the same dice: what differs, how surely, and for which proposals.
+//! Compares rule sets with common random numbers: what differs, how significantly, and for which proposals.
 //!
 //! ```text
 //!   replicate r: A, B, C ... with the same draws --> metrics, run by run --> paired differences, Holm over all of them
 //!                                                \-> fates of proposals  --> what changed, and where their ways parted
 //! ```
 //!
-//! A proposal is the same under two rule sets if it is the same idea of the same source: the dice see to it that it then has the
-//! same merit, cost and readers. Memory is flat in the number of proposals: of each kind of change one example is kept.
+//! Proposals are matched across rule sets by source and idea; common random numbers give them the same merit, cost and readers.
+//! Memory does not grow with the number of proposals: one example is kept per kind of change.
 
 mod change;
 mod checkpoint;

@@ -1,4 +1,4 @@
-//! Which inputs of a sweep its outcomes depend on: from the tables of a finished folder to ranked estimates.
+//! Sensitivity analysis of a finished sweep: ranks inputs by their effect on outcomes, from its tables.
 //!
 //! ```text
 //!   points.csv, design.csv, runs.csv --> rows with their replicates --> stats::sensitivity --> inputs, ranked

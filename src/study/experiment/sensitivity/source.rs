@@ -1,4 +1,4 @@
-//! The tables of a finished sweep of ours, with what its manifest says.
+//! Loads a finished Folkmoot sweep's tables and manifest.
 
 use crate::error::{Error, refusal};
 use crate::folder::{Manifest, State};

@@ -1,4 +1,4 @@
-//! What one thread runs the points of a plan with.
+//! Per-thread state for running the points of a plan.
 
 use crate::plan::{Job, Plan, Point};
 use crate::runs::{Run, Worker};

@@ -1,4 +1,4 @@
-//! More values or replicates for a sweep that is there, finished or not: the rows that it has are kept, and found instead of run.
+//! Extends a finished or unfinished sweep with more values or replicates, reusing its existing rows.
 
 use crate::error::{Error, refusal};
 use crate::experiment::origin::points_of;

@@ -1,5 +1,4 @@
-//! The lines of a table, one after the other, from a file that is open only while a piece of it is read: a thousand parts are
-//! more than a process may hold open.
+//! Reads a table line by line, opening its file only for each chunk: a process may not be able to keep a thousand shards open.
 
 use crate::error::{Error, refusal};
 use std::fs::File;

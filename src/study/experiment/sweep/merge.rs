@@ -1,4 +1,4 @@
-//! The rows of the parts of a sweep in the order of the whole, word for word.
+//! Merges the rows of a sweep's shards, verbatim, into plan order.
 //!
 //! ```text
 //!   part 0 -\
@@ -6,8 +6,8 @@
 //!   part 2 -/
 //! ```
 //!
-//! Rows of a part are in plan order themselves, so nothing is looked up and memory is flat in the number of rows. So are its rows at
-//! reporting dates, where the experiment asks for them: quantiles over all runs cannot be made of those of the parts.
+//! Each shard is already in plan order, so no lookup is needed and memory does not grow with the rows. The same holds for rows
+//! at reporting dates, if requested: quantiles over all runs cannot be computed from those of the shards.
 
 use super::lines::Lines;
 use super::{Ledger, Parts};

@@ -1,7 +1,7 @@
-//! Sweeps: what happens where the rules, and the world they meet, are others.
+//! Sweeps: run a scenario over many lever settings and worlds.
 //!
 //! ```text
-//!   plan -> jobs (replicate by replicate, each at every point) -> pool -> rows -> tables and pictures
+//!   plan -> jobs (replicate by replicate, each at every point) -> pool -> rows -> tables and plots
 //! ```
 
 mod bench;

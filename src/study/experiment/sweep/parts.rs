@@ -1,4 +1,4 @@
-//! The folders of the parts of a sweep: all there, all finished, all of the same sweep.
+//! Checks that a sweep's shard folders are all present, finished and from the same sweep.
 
 use crate::error::{Error, refusal};
 use crate::experiment::{origin, stored};

@@ -1,4 +1,4 @@
-//! A few runs, to say beforehand how long all of them will take.
+//! Estimates a sweep's duration from a few pilot runs.
 
 use super::bench::worker;
 use crate::export::sweep;

@@ -1,4 +1,4 @@
-//! From a plan to a finished result folder: claim, run what is missing, write in plan order, finish.
+//! Runs a sweep into a result folder: claims it, simulates missing runs, writes in plan order, finishes.
 
 use super::Parts;
 use super::bench::Bench;

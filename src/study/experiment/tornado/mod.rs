@@ -1,11 +1,11 @@
-//! Which of a scenario's assumptions an outcome hangs on: each number alone is halved and doubled under the same dice.
+//! Tornado analysis: halves and doubles each assumption of a scenario in turn, with common random numbers.
 //!
 //! ```text
 //!   the scenario as it is            --> metrics, run by run -\
 //!   one number halved, one doubled   --> metrics, run by run --> paired differences, the largest first
 //! ```
 //!
-//! One number at a time: that two of them matter only together is not seen here; a Morris screening sees it.
+//! Varying one parameter at a time misses interactions; Morris screening detects them.
 
 mod reach;
 

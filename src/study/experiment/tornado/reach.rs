@@ -1,4 +1,4 @@
-//! How far a number can be moved: to its half and its double, or as far towards them as the scenario allows.
+//! A parameter's range in a tornado analysis: half to double, or as near as the scenario allows.
 
 use folkmoot_model::scenario::{Parameter, Scenario};
 use rayon::iter::{IndexedParallelIterator, IntoParallelRefIterator, ParallelIterator};

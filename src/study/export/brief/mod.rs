@@ -1,7 +1,7 @@
-//! The page that funders get: rule sets side by side in self-contained HTML, without a script or a request.
+//! Renders the brief for funders as self-contained HTML, without scripts or network requests.
 //!
-//! It is drawn by the browser that shows it, so that one file is a sheet of paper, a page on a telephone and a page for a screen reader.
-//! Numbers and sentences come finished; here is how they look.
+//! The browser lays it out, so one file serves print, phones and screen readers. Numbers and sentences arrive finished; this
+//! module only presents them.
 
 mod parts;
 

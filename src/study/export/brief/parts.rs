@@ -1,4 +1,4 @@
-//! The parts of the page.
+//! The sections of the brief's page.
 
 use super::{Alternative, Appendix, Aspect, Cell, Doubt, Episode, Handout, MOST_SETS, Power, Set, Tick};
 use folkmoot_base::text::visible_lines;

@@ -1,4 +1,4 @@
-//! From numbers to places: a scale with round steps, and the lines and labels along it.
+//! A plot axis: a scale with round steps, its grid lines and its labels.
 
 use super::canvas::{Anchor, Canvas};
 use super::number;

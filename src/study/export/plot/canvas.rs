@@ -1,4 +1,4 @@
-//! A sheet to draw on, in points from the upper left corner.
+//! The drawing surface, in points from the upper left corner.
 //!
 //! # Why
 //! plotters rounds every SVG coordinate to a whole unit, which makes curves visibly stepped. So everything is drawn ten times

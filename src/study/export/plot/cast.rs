@@ -1,4 +1,4 @@
-//! Which groups get a line of their own in a picture, and how it looks in all of its panels.
+//! Chooses which groups get their own line in a plot, and its style across panels.
 
 use super::style::{LOOKS, LineStyle};
 

@@ -1,4 +1,4 @@
-//! The first picture: what a rule set costs in time, what it lets through and what it stops.
+//! The plot of a rule set's delays and errors: what it lets through and what it stops.
 //!
 //! ```text
 //!   +-- delays --------------------------------------+

@@ -1,4 +1,4 @@
-//! Paired differences: a dot and an interval per metric, around the line of no difference.
+//! Plots paired differences: a dot and an interval per metric, around the zero line.
 //!
 //! ```text
 //!   title
@@ -8,8 +8,8 @@
 //! ```
 //!
 //! # Why
-//! Metrics have different units. All stand on one scale, in which 1 is as far as runs of one rule set lie apart, so that a long line is a
-//! change that people would notice; the numbers stand beside.
+//! Metrics have different units, so they share a scale on which 1 is the spread between runs of one rule set. A long line is
+//! then a noticeable change; the numbers are printed beside it.
 //!
 //! # Source
 //! Cohen, "Statistical Power Analysis for the Behavioral Sciences" (1988), 2.2.

@@ -1,4 +1,4 @@
-//! What each picture of a run shows, in the few words that are its title. Nothing is said that the runs do not tell.
+//! Titles for the plots of `run`, each stating only a finding that the runs support.
 
 use super::Story;
 use super::number::with_places;

@@ -1,4 +1,4 @@
-//! What outcomes depend on: for each its inputs, ranked by a dot with its interval, and a second look below.
+//! The sensitivity plot: each outcome's inputs, ranked, with intervals, and a second view below.
 //!
 //! ```text
 //!   outcome

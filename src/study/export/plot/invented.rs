@@ -1,4 +1,4 @@
-//! Invented values, for tests of the pictures.
+//! Invented values for plot tests.
 
 use super::RunValues;
 use crate::folder::series::{Spread, spread};

@@ -1,4 +1,4 @@
-//! What the signs of a picture mean: short lines, bands and dots with a word beside each.
+//! The legend of a plot: labelled lines, bands and dots.
 
 use super::canvas::{Anchor, Canvas, width_of};
 use super::style::{BLUE, COVERS, Ink, NOTE, RED, SMALL, THICK};

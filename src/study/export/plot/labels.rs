@@ -1,5 +1,5 @@
-//! Words at the ends of lines, so that no reader has to match colours. Where ends are near each other the words move apart and
-//! a thin line leads to each.
+//! Labels lines at their ends, so that readers need not match colours. Labels that would overlap move apart and get leader
+//! lines.
 
 use super::axis::Frame;
 use super::canvas::{Anchor, Canvas, width_of};

@@ -1,5 +1,5 @@
-//! A sheet of its own: title and question above, what it rests on below, rooms for panels between. For pictures of what is no one
-//! scenario; [`super::page`] has those of a scenario.
+//! Page layout for plots not tied to one scenario: title and question, panels, then caption. See [`super::page`] for plots of a
+//! scenario.
 
 use super::axis::Frame;
 use super::canvas::{Canvas, described, height_of, sheet, wrapped};

@@ -1,4 +1,4 @@
-//! Several things over time: a line for the mean of each, a band for the middle half of its runs, its name at its end.
+//! A panel of several time series, each with its mean, an interquartile band and an end label.
 
 use super::axis::{Frame, Scale};
 use super::canvas::Canvas;

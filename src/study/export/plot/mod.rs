@@ -1,12 +1,12 @@
-//! Pictures: one drawing in SVG, and the same as PNG.
+//! Draws plots as SVG and PNG.
 //!
-//! A picture says what it shows in its title and how sure that is in its caption; the command that draws it again stands in the file and
-//! not on the sheet. A metric without a value leaves its place empty.
+//! The title states the finding and the caption its uncertainty. The command that redraws a plot is stored in the file, not
+//! drawn. A metric without a value leaves a gap.
 //!
 //! ```text
-//!   power  throughput  delay_and_errors  money  people      one file per picture
+//!   power  throughput  delay_and_errors  money  people      one file per plot
 //!   survey  effects  regions  influences  tornado           the same for sweeps, comparisons, boxes and sensitivity
-//!   page  leaf  panel  key                                  what all share: sheet, heading, signs
+//!   page  leaf  panel  key                                  shared layout: page, heading, legend
 //!   lines  ribbon  multiples  spans  trend                  kinds of panel
 //!   over_time  axis  labels  stroke  canvas  style  png     how they are drawn
 //! ```

@@ -1,6 +1,6 @@
-//! The fourth picture: where the money is, and how long it lasts.
+//! The money plot: where the money is, and how long it lasts.
 //!
-//! Amounts that add up lie on each other, most important at the bottom, each with its name and its last amount beside it.
+//! Amounts that add up are stacked, most important at the bottom, each labelled with its name and final value.
 
 use super::axis::{Frame, Scale};
 use super::canvas::Canvas;

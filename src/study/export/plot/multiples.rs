@@ -1,4 +1,4 @@
-//! The same panel for many things: one small ribbon each, all on the same scales.
+//! Small multiples: one ribbon panel per item, all on the same scales.
 
 use super::axis::{self, Frame, upward};
 use super::canvas::{Anchor, Canvas};

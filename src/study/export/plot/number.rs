@@ -1,4 +1,4 @@
-//! Numbers as people read them. Shares are printed as percent by giving `Notation::PERCENT`.
+//! Formats numbers in plots. `Notation::PERCENT` prints shares as percentages.
 
 use folkmoot_base::stats::Summary;
 use folkmoot_model::scenario::thousands_apart;

@@ -1,4 +1,4 @@
-//! The ground of a panel over time: days or months to the right, values up, and lines cut where they leave it.
+//! The frame of a time-series panel: days or months across, values up, and lines clipped at its edges.
 
 use super::axis::{Frame, Scale, along, upward};
 use super::canvas::Canvas;

@@ -1,4 +1,4 @@
-//! The sheet that every picture stands on: what it is about above, what it rests on below, rows of panels between.
+//! Page layout for a scenario's plots: heading, rows of panels, then caption.
 //!
 //! ```text
 //!   finding

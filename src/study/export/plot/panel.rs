@@ -1,4 +1,4 @@
-//! A panel: its question, a note on what is drawn, and the place for it.
+//! A plot panel: its question, a note and the drawing area.
 
 use super::axis::Frame;
 use super::canvas::{Anchor, Canvas};

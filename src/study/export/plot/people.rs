@@ -1,4 +1,4 @@
-//! The fifth picture: how the groups fare, and who leaves.
+//! The members plot: how the groups fare, and who leaves.
 
 use super::axis::Frame;
 use super::canvas::Canvas;

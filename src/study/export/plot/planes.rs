@@ -1,4 +1,4 @@
-//! Rule sets in a plane, each a dot or a line with a short mark; what the marks stand for is written out below. The first is black.
+//! Plots rule sets in a plane, as dots or lines with short labels explained below. The first is black.
 
 use super::axis::{Frame, Scale, along, upward};
 use super::canvas::{Anchor, Canvas, height_of, width_of, wrapped};

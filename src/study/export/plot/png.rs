@@ -1,6 +1,6 @@
-//! The same picture in dots, for slides and word processors.
+//! Rasterises an SVG plot to PNG, for slides and documents.
 //!
-//! It is drawn band by band and written as it comes: a whole picture in dots takes more memory than a run.
+//! The image is rendered and written in bands, because a whole bitmap takes more memory than a run.
 
 use super::canvas::FONTS;
 use crate::error::Error;

@@ -1,4 +1,4 @@
-//! The second picture: who holds power, by group. What the rules give, what money gives, and what came of both.
+//! The plot of power by group: what the rules give, what money gives, and what resulted.
 
 use super::Story;
 use super::axis::Frame;

@@ -1,4 +1,4 @@
-//! Boxes that were found: the way to each, and the plane of its two main inputs.
+//! Plots PRIM boxes: the trajectory to each, and the plane of its two main inputs.
 //!
 //! ```text
 //!   title

@@ -1,4 +1,4 @@
-//! One value over time: its mean, and bands that the runs lie in.
+//! A ribbon panel: one value's mean over time, with bands for the spread of runs.
 
 use super::axis::{Frame, Scale};
 use super::canvas::Canvas;

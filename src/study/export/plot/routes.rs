@@ -1,4 +1,4 @@
-//! The routes of a rule set: stages one below another, what passes on their left, what is stopped on their right.
+//! The route diagram of a rule set: stages from top to bottom, passing proposals on the left, stopped ones on the right.
 //!
 //! ```text
 //!                 ( proposal )

@@ -1,4 +1,4 @@
-//! Things beside each other: for each the mean over runs with its interval, and bands that the runs lie in.
+//! A panel with a row per item: the mean, its interval, and bands for the spread of runs.
 //!
 //! ```text
 //!   name     -----======o======-----        mean (low to high)

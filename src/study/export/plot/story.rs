@@ -1,4 +1,4 @@
-//! All that pictures are drawn from, by id. What is not there is drawn as absent.
+//! The data for plots, by id. Missing data is drawn as absent.
 
 use super::super::Head;
 use crate::folder::series::Spread;

@@ -1,4 +1,4 @@
-//! A line with gaps, as the strokes it consists of. The strokes follow the bends of the line.
+//! Splits a dashed line into strokes that follow its bends.
 
 use folkmoot_base::math;
 

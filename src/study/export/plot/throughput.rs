@@ -1,4 +1,4 @@
-//! The third picture: how much gets decided and done, and which decisions wait longest.
+//! The throughput plot: how much is decided and done, and which decisions wait longest.
 
 use super::Story;
 use super::axis::Frame;

@@ -1,4 +1,4 @@
-//! A tornado: a bar per number that is halved and doubled, around the outcome as it is, the longest on top.
+//! The tornado plot: a bar per halved and doubled parameter, around the baseline outcome, longest on top.
 //!
 //! ```text
 //!   number as it is        half [=====|----]  double

@@ -1,4 +1,4 @@
-//! A metric along numbers, or class by class: the mean, the interval of the mean, and the band that most runs lie in.
+//! A panel of a metric along a numeric axis or by class: the mean, its interval, and a band containing most runs.
 
 use super::axis::{Frame, Reach};
 use super::canvas::{Anchor, Canvas, width_of};

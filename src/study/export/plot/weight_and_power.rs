@@ -1,4 +1,4 @@
-//! Weight against power: who has more say than votes, and who has less.
+//! Plots voting power against voting weight.
 //!
 //! ```text
 //!   title, rule

@@ -1,4 +1,4 @@
-//! A lever along which something is drawn: its numbers as its author wrote them, where that goes.
+//! A lever as a plot axis, with its values as the author wrote them where possible.
 
 use super::distinct;
 use folkmoot_base::math::ln;

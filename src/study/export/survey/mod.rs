@@ -1,5 +1,4 @@
-//! What settings of levers do to metrics: what pictures of a sweep are drawn from, whether it has just been run or was read from its
-//! tables.
+//! The data for sweep plots: metrics by lever setting, from a sweep that was just run or read from its tables.
 
 mod lever;
 

@@ -1,4 +1,4 @@
-//! The result folder of a sweep: one table of points, one of runs, one of summaries, and a picture over the levers.
+//! Writes the result folder of a sweep: tables of points, runs and summaries, and a plot over the levers.
 //!
 //! ```text
 //!   points.csv   a row per point: its id and its axes         runs.csv      a row per run: point, replicate, axes, metrics

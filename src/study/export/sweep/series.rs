@@ -1,8 +1,8 @@
 //! `series.csv` of a sweep: how each reported metric spreads over the replicates of a point at each reporting date.
 //!
-//! # Why only where the experiment says `report_every`
-//! A scenario has reporting dates of its own, but thousands of points times a hundred dates would cost more than the runs, and few
-//! questions are about time. Who asks for it gets the metrics that the experiment reports and no others.
+//! # Why only when the experiment sets `report_every`
+//! A scenario has its own reporting dates, but thousands of points times a hundred dates would cost more than the runs, and few
+//! questions are about time. Only the experiment's reported metrics are written.
 
 use super::summaries::Offsets;
 use super::{Ending, csv_cell};

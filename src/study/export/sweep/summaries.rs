@@ -1,4 +1,4 @@
-//! What the rows of a sweep say: of each point, and of each setting of the levers over all worlds.
+//! Summarises a sweep's rows by point, and by lever setting over all worlds.
 
 use crate::error::Error;
 use crate::folder::pooled::{self, Decisiveness};

@@ -1,4 +1,4 @@
-//! The columns that are no metrics and no axes: each stands here once.
+//! Defines, once each, the columns that are neither metrics nor axes.
 
 /// A column.
 pub struct Definition {

@@ -1,5 +1,4 @@
-//! `columns.csv`: the dictionary, what every column of every table means. Metrics come from their registry, the rest stands once
-//! in [`fixed`].
+//! `columns.csv`: the data dictionary for every table. Metrics come from their registry; other columns are defined in [`fixed`].
 
 pub(super) mod fixed;
 

@@ -1,5 +1,5 @@
-//! Sobol' points, which fill the cube more evenly than chance, scrambled so that repeated designs differ by chance alone; and
-//! Saltelli's design for sensitivity indices, which is made of them.
+//! Sobol' points, which fill the cube more evenly than random ones, scrambled so that repeated designs differ only randomly; and
+//! Saltelli's design for sensitivity indices, which is built from them.
 
 use super::{Sample, Source};
 use folkmoot_base::dice::{Key, Purpose};

@@ -1,4 +1,4 @@
-//! What settings say, and how they compare.
+//! Summarises and compares the results of settings.
 
 use super::*;
 

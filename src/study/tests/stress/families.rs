@@ -1,6 +1,6 @@
-//! Small organisations with a million and one month, each with a hole that was put there, and a grid of plans in which it lies.
+//! Small test organisations (a million, one month), each with a planted vulnerability and a grid of plans that contains it.
 //!
-//! Guards read everything, like next to nothing and cost more than there is to take: nobody gets through by buying every seat.
+//! Guards read everything, approve almost nothing and cost more than there is to take, so buying every seat does not work.
 
 use crate::{dice, plan};
 use folkmoot_model::scenario::{AdversaryFile as Plan, Scenario};

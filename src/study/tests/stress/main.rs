@@ -1,8 +1,8 @@
-//! The search for attacks is judged by rivals that share nothing with it but the engine: enumeration where a hole was planted, and
-//! blind search on the shipped scenarios. `--nocapture` shows every figure.
+//! Tests the attack search against methods that share only the engine with it: enumeration for planted vulnerabilities, and
+//! random search on the shipped scenarios. `--nocapture` shows every figure.
 //!
-//! `FOLKMOOT_PLANTED=60` plants so many holes, `FOLKMOOT_PLANTED=30..60` those. `FOLKMOOT_BLIND=800` gives the search so many runs on
-//! every shipped scenario, and blind search ten times as many. All are slow and need `--ignored`; `.ci/soak` has the commands.
+//! `FOLKMOOT_PLANTED=60` plants 60 vulnerabilities, `FOLKMOOT_PLANTED=30..60` that range. `FOLKMOOT_BLIND=800` gives the search
+//! 800 runs per shipped scenario, and random search ten times as many. All are slow and need `--ignored`; see `.ci/soak`.
 
 mod blind;
 mod by_hand;

@@ -1,4 +1,4 @@
-//! Planted holes are found, and what is said of them is true.
+//! Planted vulnerabilities are found and reported correctly.
 
 use crate::families::{Planted, planted};
 use crate::{asked, best_of, brief, duel, lab, mean};

@@ -1,4 +1,4 @@
-//! How the runs of each setting spread: the share of them that stays at or below each value.
+//! Plots the empirical cumulative distribution of each setting's runs.
 
 use super::{Page, better, heading, measure, short_unit};
 use crate::export::plot::axis::{Frame, Reach, Scale};

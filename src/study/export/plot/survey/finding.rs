@@ -1,4 +1,4 @@
-//! The title of a picture: what it shows, in a sentence, and not more than the runs can tell.
+//! The title of a sweep plot: one sentence, claiming only what the runs support.
 
 use super::measure;
 use crate::export::survey::{Response, Survey, in_common};

@@ -1,4 +1,4 @@
-//! Two metrics against each other: settings that no other beats in both, and those that one does.
+//! Plots the Pareto front of two metrics, and the dominated settings.
 
 use super::{Page, measure, short_unit};
 use crate::export::plot::axis::{Frame, Reach};

@@ -1,4 +1,4 @@
-//! A row per setting: mean and interval, and the bands that most runs lie in.
+//! Plots a row per setting: mean, interval, and bands containing most runs.
 
 use super::{Page, better, finding, heading, measure, signs};
 use crate::export::plot::key::What;

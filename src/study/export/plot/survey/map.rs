@@ -1,7 +1,7 @@
-//! A map over two levers for each metric: a cell for each pair of values, darker where there is more, with the number and its interval
-//! in it. Two maps in a row where they are narrow.
+//! A heat map over two levers for each metric: a cell per pair of values, darker for more, showing the number and its interval.
+//! Narrow maps go two to a row.
 //!
-//! Meaning hangs on the numbers and the frames; the colour only guides the eye.
+//! The numbers and frames carry the meaning; colour only guides the eye.
 
 use super::{Page, better, finding, heading, measure};
 use crate::export::plot::axis::Frame;

@@ -1,4 +1,4 @@
-//! Pictures of what levers do: one page per kind, whichever fits the design.
+//! Plots of lever effects: one page per kind, chosen to fit the design.
 //!
 //! ```text
 //!   map        a cell per pair of values         intervals  a row per setting

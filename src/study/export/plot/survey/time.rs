@@ -1,4 +1,4 @@
-//! How metrics go over time, a small ribbon for each setting.
+//! Plots metrics over time, with a small ribbon per setting.
 
 use super::{Page, better, finding, heading, measure, signs};
 use crate::export::plot::key::What;

@@ -1,4 +1,4 @@
-//! Ribbons along numbers: one lever in full width, or small ones side by side for a second lever or for every axis.
+//! Ribbon plots along numeric levers: one at full width, or small multiples for a second lever or every axis.
 
 use super::{Page, better, finding, heading, signs};
 use crate::export::plot::axis::{Frame, Reach};
