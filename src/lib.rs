@@ -54,6 +54,7 @@
 //! | [`export`] | final tables, plots and the page of a brief |
 //! | [`experiment`] | from a question to its answer: run, sweep, compare, sensitivity, brief |
 //! | [`stress`] | the search for attacks, and for the changes that help |
+//! | [`report`] | the result of each command, typed and serialisable |
 //! | [`cli`] | the command line, one module per command |
 //! | [`guide`] | pointers to the manual in `docs/`, and scripts that read result tables |
 //!
@@ -91,6 +92,8 @@ pub use {
 mod old_paths;
 
 pub mod prelude;
+
+pub mod report;
 
 pub mod cli;
 
