@@ -336,6 +336,7 @@ fn cut(path: &Path, share: f64) {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run full` runs it"]
 fn a_crash_at_any_byte_is_taken_up_without_a_trace() {
     let place = Place::new();
     let whole = place.whole(300);
@@ -469,7 +470,7 @@ fn a_full_disk_loses_no_whole_row_and_leaves_no_half_file() {
 
 #[cfg(feature = "plots")]
 #[test]
-#[cfg_attr(not(unix), ignore = "needs a POSIX shell")]
+#[ignore = "slow, and needs a POSIX shell: `.ci/run full` runs it"]
 fn a_disk_that_is_full_at_the_end_costs_no_run() {
     let place = Place::new().with_plots("all");
     // With few reporting dates the picture is the largest file.

@@ -332,7 +332,7 @@ fn begun(out: &str, args: &[&str]) -> Child {
 }
 
 #[test]
-#[cfg_attr(not(unix), ignore = "sends a Unix signal")]
+#[ignore = "slow, and sends a Unix signal: `.ci/run full` runs it"]
 fn a_comparison_that_is_interrupted_or_killed_goes_on_to_the_same_words() {
     let place = tempfile::tempdir().expect("a folder can be made");
     let [one, other] = ["one", "other"].map(|name| place.path().join(name).display().to_string());

@@ -54,6 +54,7 @@ fn title(place: &Place, kind: &str) -> String {
 
 #[cfg(feature = "plots")]
 #[test]
+#[ignore = "slow: `.ci/run full` runs it"]
 fn whatever_fits_is_drawn_with_its_finding_as_title() {
     let place = grid();
     let found = drawn(&place, &["--metric", "harm_passed_share,decisions_per_month"]);

@@ -137,6 +137,7 @@ fn quick() -> Place {
 }
 
 #[test]
+#[ignore = "slow: `.ci/run full` runs it"]
 fn many_rows_killed_at_any_moment_are_taken_up_block_by_block() {
     let place = quick();
     let whole = swept(&place, "whole", &[]);
