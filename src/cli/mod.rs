@@ -1,5 +1,5 @@
 //! The command line: one file or folder per command. Data goes to standard output, messages to standard error. Shared code is in
-//! `arguments` (options, usage errors), `reports` (text, number formats) and `terminal` (output, progress, signals, failures).
+//! `arguments` (options, usage errors), `reports` (text) and `terminal` (output, progress, signals, failures).
 //!
 //! Exit codes: 0 success, 1 failure, 2 invalid input, 3 some runs failed and the rest are complete, 4 a limit of `stress --gate`
 //! is not met, 130 interrupted and resumable.
@@ -34,13 +34,14 @@ mod validate;
 mod verify;
 
 use crate::folder::{BUILD, Build};
+use crate::report::{command_line, number_format};
 use crate::runs::MODEL_VERSION;
-use arguments::{command_line, help, plot_option, result_folders, run_options, scenario, usage_errors, variant};
+use arguments::{help, plot_option, result_folders, run_options, scenario, usage_errors, variant};
 use clap::error::ErrorKind;
 use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 use failure::Failure;
 use output::Output;
-use reports::{finding, number_format, rule_effect, stages, trace_text, words};
+use reports::{finding, rule_effect, stages, trace_text, words};
 use std::ffi::OsString;
 use std::path::Path;
 use std::process::ExitCode;

@@ -1,6 +1,5 @@
 //! Options and arguments that several commands share, and errors in the command line.
 
-pub(super) mod command_line;
 pub(super) mod help;
 pub(super) mod plot_option;
 pub(super) mod result_folders;

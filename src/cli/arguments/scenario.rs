@@ -4,8 +4,7 @@ use crate::cli::{Failure, messages};
 use crate::scenario::{Problem, Scenario};
 use std::path::Path;
 
-/// An edit of the scenario: a dotted path and the value to put there.
-pub type Edit = (String, String);
+pub use crate::report::command_line::{Edit, with_seed};
 
 /// Reads the `PATH=VALUE` of `--set`.
 ///
@@ -16,12 +15,6 @@ pub fn edit(text: &str) -> Result<Edit, String> {
         Some((path, value)) if !path.trim().is_empty() => Ok((path.trim().to_owned(), value.trim().to_owned())),
         _ => Err("expected PATH=VALUE, such as `people.core.count=5`".to_owned()),
     }
-}
-
-/// The edits and the seed, which is part of what the scenario says. Beyond what TOML's integers hold it is text.
-pub fn with_seed(edits: &[Edit], seed: Option<u64>) -> Vec<Edit> {
-    let seed = seed.map(|seed| if i64::try_from(seed).is_ok() { seed.to_string() } else { format!("\"{seed}\"") });
-    edits.iter().cloned().chain(seed.map(|seed| ("seed".to_owned(), seed))).collect()
 }
 
 /// Reads a scenario with its edits and tells its warnings.

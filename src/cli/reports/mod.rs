@@ -1,7 +1,6 @@
-//! Text reports and number formats that several commands share.
+//! Text reports that several commands share.
 
 pub(super) mod finding;
-pub(super) mod number_format;
 pub(super) mod rule_effect;
 pub(super) mod stages;
 pub(super) mod trace_text;

@@ -1,9 +1,11 @@
 //! Builds a command line that reproduces a result.
 
-use crate::cli::scenario::Edit;
 use crate::text::quoted;
 use std::fmt::Display;
 use std::path::Path;
+
+/// An edit of a scenario: a dotted path and the value to put there.
+pub type Edit = (String, String);
 
 /// A command, each of its words as a shell takes it.
 pub struct Line(pub String);
@@ -45,3 +47,10 @@ impl Line {
         self.option("--set", edits.into_iter().map(|(path, value)| format!("{path}={value}")))
     }
 }
+
+/// Appends the seed to the edits, as a string if it exceeds TOML's integers.
+pub fn with_seed(edits: &[Edit], seed: Option<u64>) -> Vec<Edit> {
+    let seed = seed.map(|seed| if i64::try_from(seed).is_ok() { seed.to_string() } else { format!("\"{seed}\"") });
+    edits.iter().cloned().chain(seed.map(|seed| ("seed".to_owned(), seed))).collect()
+}
+
