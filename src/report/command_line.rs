@@ -53,4 +53,3 @@ pub fn with_seed(edits: &[Edit], seed: Option<u64>) -> Vec<Edit> {
     let seed = seed.map(|seed| if i64::try_from(seed).is_ok() { seed.to_string() } else { format!("\"{seed}\"") });
     edits.iter().cloned().chain(seed.map(|seed| ("seed".to_owned(), seed))).collect()
 }
-

@@ -9,10 +9,11 @@ use crate::folder::Finding;
 use crate::metrics::{Column, StageTotals, Topic, Unit};
 use crate::runs::MODEL_VERSION;
 use crate::scenario::Scenario;
-use crate::stats::{Interval, Method, Paired, Summary};
+use crate::stats::{Interval, Method, Summary};
 use crate::story::words::length;
 use serde::{Serialize, Serializer};
-use serde_json::{Value, json};
+
+pub use crate::report::json::{difference as of_pairs, merge as with, seed as in_json, summary as numbers};
 
 /// Metrics that are told with what made them so: the words before that, and the metrics that say it.
 const CAUSES: [(&str, &str, [(&str, &str); 3]); 2] = [
@@ -152,7 +153,7 @@ fn interval(unit: Unit, summary: &Summary) -> String {
 pub fn as_json<'a>(finished: &'a RunResults, scenario: &'a Scenario) -> impl Serialize {
     RunJson {
         scenario: &scenario.name,
-        seed: in_json(scenario.seed),
+        seed: scenario.seed,
         replicates: finished.runs.total(),
         model_version: MODEL_VERSION,
         metrics: InOrder(|| finished.findings.iter().map(|found| (&found.metric.id, numbers(found.summary.as_ref())))),
@@ -162,16 +163,11 @@ pub fn as_json<'a>(finished: &'a RunResults, scenario: &'a Scenario) -> impl Ser
     }
 }
 
-/// A whole number that every reader keeps exact: text where a float would not hold it.
-pub fn in_json(number: u64) -> Value {
-    const EXACT: u64 = 1 << 53;
-    if number <= EXACT { json!(number) } else { json!(number.to_string()) }
-}
-
 #[derive(Serialize)]
 struct RunJson<'a, M> {
     scenario: &'a str,
-    seed: Value,
+    #[serde(serialize_with = "crate::report::json::serialize_seed")]
+    seed: u64,
     replicates: u64,
     model_version: &'a str,
     metrics: M,
@@ -193,40 +189,6 @@ where
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         serializer.collect_map(self.0())
     }
-}
-
-/// The numbers of a summary, as every object has them.
-pub fn numbers(summary: Option<&Summary>) -> Value {
-    let interval = summary.and_then(|summary| summary.interval);
-    json!({
-        "n": summary.map_or(0, |summary| summary.n),
-        "mean": summary.map(|summary| summary.mean),
-        "sd": summary.and_then(|summary| summary.sd),
-        "low": interval.map(|interval| interval.low),
-        "high": interval.map(|interval| interval.high),
-        "method": interval.map(|interval| interval.method.name()),
-    })
-}
-
-/// The numbers of a difference, as every object has them.
-pub fn of_pairs(paired: Option<Paired>, p_holm: Option<f64>) -> Value {
-    let interval = paired.and_then(|paired| paired.interval);
-    json!({
-        "n": paired.map_or(0, |paired| paired.n),
-        "low": interval.map(|interval| interval.low),
-        "high": interval.map(|interval| interval.high),
-        "variance_ratio": paired.and_then(|paired| paired.variance_ratio),
-        "p": paired.and_then(|paired| paired.p),
-        "p_holm": p_holm,
-    })
-}
-
-/// One object with the keys of both.
-pub fn with(mut object: Value, more: Value) -> Value {
-    if let (Value::Object(keys), Value::Object(more)) = (&mut object, more) {
-        keys.extend(more);
-    }
-    object
 }
 
 #[cfg(test)]

@@ -1,0 +1,50 @@
+//! Parts of the JSON output that several reports share.
+
+use crate::stats::{Paired, Summary};
+use serde::{Serialize, Serializer};
+use serde_json::{Value, json};
+
+/// Converts a seed to a number, or to a string if a reader that uses floats would round it.
+pub fn seed(seed: u64) -> Value {
+    const MAX_EXACT: u64 = 1 << 53;
+    if seed <= MAX_EXACT { json!(seed) } else { json!(seed.to_string()) }
+}
+
+/// [`seed`] for `#[serde(serialize_with)]`.
+pub fn serialize_seed<S: Serializer>(number: &u64, serializer: S) -> Result<S::Ok, S::Error> {
+    seed(*number).serialize(serializer)
+}
+
+/// Returns the count, mean, standard deviation and interval of a metric.
+pub fn summary(summary: Option<&Summary>) -> Value {
+    let interval = summary.and_then(|summary| summary.interval);
+    json!({
+        "n": summary.map_or(0, |summary| summary.n),
+        "mean": summary.map(|summary| summary.mean),
+        "sd": summary.and_then(|summary| summary.sd),
+        "low": interval.map(|interval| interval.low),
+        "high": interval.map(|interval| interval.high),
+        "method": interval.map(|interval| interval.method.name()),
+    })
+}
+
+/// Returns the count, interval and tests of a paired difference.
+pub fn difference(paired: Option<Paired>, p_holm: Option<f64>) -> Value {
+    let interval = paired.and_then(|paired| paired.interval);
+    json!({
+        "n": paired.map_or(0, |paired| paired.n),
+        "low": interval.map(|interval| interval.low),
+        "high": interval.map(|interval| interval.high),
+        "variance_ratio": paired.and_then(|paired| paired.variance_ratio),
+        "p": paired.and_then(|paired| paired.p),
+        "p_holm": p_holm,
+    })
+}
+
+/// Returns one object with the keys of both.
+pub fn merge(mut object: Value, more: Value) -> Value {
+    if let (Value::Object(keys), Value::Object(more)) = (&mut object, more) {
+        keys.extend(more);
+    }
+    object
+}

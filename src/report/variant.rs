@@ -1,0 +1,107 @@
+//! A rule set in a comparison: a scenario with its label and the edits that produced it.
+
+use super::command_line::{Edit, Line, with_seed};
+use crate::plan::called;
+use crate::scenario::{Parameter, Problem, Problems, Scenario};
+use crate::text::{capital, count};
+use std::collections::BTreeMap;
+use std::path::PathBuf;
+use toml::{Table, Value};
+
+/// Top-level keys that do not describe the organisation.
+const DESCRIPTIVE_KEYS: [&str; 5] = ["title", "question", "currency", "names", "seed"];
+
+/// One rule set of a comparison.
+pub struct Variant {
+    /// The name in tables: the file's stem, or the version's name.
+    pub label: String,
+    /// The scenario, with its edits applied.
+    pub scenario: Scenario,
+    /// The file as it was typed.
+    path: PathBuf,
+    /// The edits, without the seed.
+    edits: Vec<Edit>,
+    /// Whether it is a version of another file.
+    is_version: bool,
+}
+
+impl Variant {
+    /// Loads a scenario file with `(path, value)` edits, and returns it with its warnings. `is_version` marks an edited version of
+    /// another rule set, which is then named by its label instead of the file's title.
+    ///
+    /// # Errors
+    /// When the edited scenario is invalid.
+    pub fn load(label: String, path: PathBuf, edits: &[Edit], is_version: bool) -> Result<(Variant, Vec<Problem>), Problems> {
+        let (scenario, warnings) = Scenario::load_with(&path, edits)?;
+        let edits = edits.iter().filter(|(path, _)| path != "seed").cloned().collect();
+        Ok((Variant { label, scenario, path, edits, is_version }, warnings))
+    }
+
+    /// Returns the command that traces a proposal.
+    pub(crate) fn trace(&self, replicate: u64, proposal: &str) -> String {
+        self.line("trace").option("--replicate", [replicate]).option("--proposal", [proposal]).0
+    }
+
+    /// Returns the command that runs this rule set.
+    pub(crate) fn run(&self, replicates: u64) -> String {
+        self.line("run").option("--replicates", [replicates]).0
+    }
+
+    /// Returns the name for readers: the version's name, the title of the scenario, or the name of its file.
+    pub fn title(&self) -> String {
+        let own = Some(&self.scenario.title).filter(|title| !title.is_empty() && !self.is_version);
+        own.cloned().unwrap_or_else(|| capital(&self.label.replace('_', " ")))
+    }
+
+    /// Loads the numeric parameters, which record whether the author set them.
+    ///
+    /// # Errors
+    /// When the file has become invalid.
+    pub(crate) fn numbers(&self) -> Result<Vec<Parameter>, Problems> {
+        Ok(Scenario::load_with_parameters(&self.path, &with_seed(&self.edits, Some(self.scenario.seed)))?.1)
+    }
+
+    /// Lists the settings that differ from another rule set, or counts them if there are many.
+    pub(crate) fn changed(&self, other: &Variant) -> String {
+        const MAX_LISTED: usize = 3;
+        let [own, other] = [self, other].map(|variant| settings(&variant.scenario));
+        let gone = other.keys().filter(|path| !own.contains_key(*path)).map(|path| (path.as_str(), "none"));
+        let set = own.iter().filter(|(path, value)| other.get(*path) != Some(value));
+        let all: Vec<(&str, &str)> = set.map(|(path, value)| (path.as_str(), value.as_str())).chain(gone).collect();
+        if all.len() > MAX_LISTED {
+            return format!("with {} other settings", count(all.len() as u32));
+        }
+        let paths: Vec<&str> = all.iter().map(|(path, _)| *path).collect();
+        let listed =
+            called(&paths, &self.scenario.names).into_iter().zip(&all).map(|(name, (_, value))| format!("{name}: {value}"));
+        listed.collect::<Vec<String>>().join(", ")
+    }
+
+    fn line(&self, verb: &str) -> Line {
+        Line::of(verb).words([self.path.display()]).sets(&self.edits).option("--seed", [self.scenario.seed])
+    }
+}
+
+/// Returns every setting of the organisation, by dotted path.
+fn settings(scenario: &Scenario) -> BTreeMap<String, String> {
+    let mut all = BTreeMap::new();
+    let whole: Table = scenario.resolved.parse().expect("what was read can be read");
+    for (key, value) in whole.iter().filter(|(key, _)| !DESCRIPTIVE_KEYS.contains(&key.as_str())) {
+        flatten_into(key.clone(), value, &mut all);
+    }
+    all
+}
+
+fn flatten_into(path: String, value: &Value, all: &mut BTreeMap<String, String>) {
+    match value {
+        Value::Table(table) => table.iter().for_each(|(key, value)| flatten_into(format!("{path}.{key}"), value, all)),
+        Value::Array(values) if values.iter().any(Value::is_table) => {
+            for (at, value) in values.iter().enumerate() {
+                let name = value.get("name").and_then(Value::as_str).map_or_else(|| at.to_string(), str::to_owned);
+                flatten_into(format!("{path}.{name}"), value, all);
+            }
+        }
+        Value::String(text) => drop(all.insert(path, text.clone())),
+        other => drop(all.insert(path, other.to_string())),
+    }
+}
