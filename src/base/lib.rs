@@ -9,6 +9,8 @@ pub mod math;
 
 pub mod dice;
 
+pub mod format;
+
 pub mod text;
 
 pub mod stats;

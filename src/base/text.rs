@@ -14,6 +14,7 @@
 //! front is what OWASP ("CSV Injection") advises. Its price: other programs see it too. It stands before such texts only, never
 //! before a number, and before what already looks as if it had been put there; so [`unguarded`] gives every text back as it was.
 
+use crate::format;
 use crate::units::Ratio;
 use std::borrow::Cow;
 use unicode_width::{UnicodeWidthChar, UnicodeWidthStr};
@@ -128,7 +129,7 @@ pub fn unguarded(cell: &str) -> &str {
 pub fn count(n: u32) -> String {
     const WORDS: [&str; 13] =
         ["no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten", "eleven", "twelve"];
-    WORDS.get(n as usize).map_or_else(|| n.to_string(), |&word| word.to_owned())
+    WORDS.get(n as usize).map_or_else(|| format::count(n), |&word| word.to_owned())
 }
 
 /// A count and what is counted; the plural takes an `s`.
@@ -206,10 +207,9 @@ impl Prose {
     }
 }
 
-/// A number with the digits that it needs, up to two after the point.
+/// Formats a number as it would be typed, with at most two decimals.
 pub fn number(value: f64) -> String {
-    let text = format!("{value:.2}");
-    text.trim_end_matches('0').trim_end_matches('.').to_owned()
+    format::plain(value, 2)
 }
 
 /// The same sentence with a capital.

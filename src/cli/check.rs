@@ -5,6 +5,7 @@ use super::{Failure, Output, messages};
 use crate::experiment::counterfactual;
 use crate::rules::Flaw;
 use crate::scenario::{Problem, Problems, Scenario, Severity, in_bytes, json_schema};
+use folkmoot_base::format;
 use serde_json::{Value, json};
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -124,15 +125,15 @@ fn summary(scenario: &Scenario) -> String {
 fn demand(scenario: &Scenario) -> String {
     let demand = &scenario.demand;
     let dates = count(demand.dates as usize, "reporting date", "reporting dates");
-    let (ticks, ideas) = (count(scenario.horizon.0 as usize, "tick", "ticks"), demand.proposals());
-    format!("a run has {ticks}, {dates} and about {ideas:.0} proposals, and needs about {} of memory\n", in_bytes(demand.bytes()))
+    let (ticks, ideas) = (count(scenario.horizon.0 as usize, "tick", "ticks"), format::fixed(demand.proposals(), 0));
+    format!("a run has {ticks}, {dates} and about {ideas} proposals, and needs about {} of memory\n", in_bytes(demand.bytes()))
 }
 
 /// What would be asked of cells and money if everything submitted were approved.
 fn at_full_approval(scenario: &Scenario, warnings: &[Problem]) -> String {
     let outlook = scenario.outlook();
     let loads = scenario.cells.iter().zip(&outlook.loads);
-    let loads: Vec<String> = loads.map(|(cell, load)| format!("{} {:.0} %", cell.name, load * 100.0)).collect();
+    let loads: Vec<String> = loads.map(|(cell, load)| format!("{} {}", cell.name, format::whole_percent(*load))).collect();
     let mut text = String::new();
     if !loads.is_empty() {
         text += &format!("if every proposal were approved, the load on cells would be: {}\n", loads.join(", "));

@@ -1,8 +1,9 @@
-//! Formats numbers and tables for reading. Only this module prints a share as a percentage.
+//! Formats metric values with their units, and aligns tables. The digits come from [`folkmoot_base::format`].
 
 use crate::metrics::Unit;
 use crate::stats::Sight;
 use crate::text;
+use folkmoot_base::format;
 
 /// Rows of text with their columns aligned; the last column is left ragged, and a name that is too long for another loses its middle.
 pub fn aligned<R: AsRef<[String]>>(rows: impl IntoIterator<Item = R>) -> String {
@@ -47,7 +48,7 @@ pub fn behind(comma: &str, text: &str) -> String {
 
 /// How many there are of something.
 pub fn count(n: usize, one: &str, many: &str) -> String {
-    format!("{n} {}", if n == 1 { one } else { many })
+    format!("{} {}", format::count(n), if n == 1 { one } else { many })
 }
 
 /// How many of so many settings are listed on a screen: all that a reader can compare, of a sample a few to show what there is.
@@ -69,7 +70,10 @@ pub fn factor(unit: Unit) -> f64 {
 
 /// A value without its unit, which may not be known, in as many digits as help a reader.
 pub fn value(unit: impl Into<Option<Unit>>, value: f64) -> String {
-    digits(unit.into().map_or(1.0, factor) * value)
+    match unit.into() {
+        Some(Unit::Money) => format::fixed(value, if value.abs() < 99.995 && value.fract() != 0.0 { 2 } else { 0 }),
+        unit => format::significant(unit.map_or(1.0, factor) * value),
+    }
 }
 
 /// A value with its unit behind it.
@@ -78,18 +82,9 @@ pub fn full(unit: impl Into<Option<Unit>>, value: f64) -> String {
     self::value(unit, value) + unit.map_or("", suffix)
 }
 
-/// The shortest way to write a number that a person typed.
-pub fn plain(number: f64) -> String {
-    let text = format!("{number:.6}");
-    text.trim_end_matches('0').trim_end_matches('.').to_owned()
-}
-
-/// Two digits after the point below 10, one below 100, none above; a minus sign that is one.
-fn digits(value: f64) -> String {
-    let size = value.abs();
-    let places = [99.95, 9.995].iter().filter(|bound| size < **bound).count();
-    let text = format!("{value:.places$}");
-    if text.trim_start_matches(['-', '0', '.']).is_empty() { text.trim_start_matches('-').to_owned() } else { text }
+/// Marks a formatted value with the scenario's currency, if it is money.
+pub fn in_currency(currency: &str, unit: Unit, value: &str) -> String {
+    format::with_currency(if unit == Unit::Money { currency } else { "" }, value)
 }
 
 /// What stands behind a value.
@@ -118,11 +113,6 @@ pub fn mark(sight: &Sight) -> &'static str {
     }
 }
 
-/// A p value.
-pub fn p_value(p: Option<f64>) -> String {
-    p.map_or_else(String::new, |p| if p < 0.001 { "< 0.001".to_owned() } else { format!("{p:.3}") })
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -132,7 +122,9 @@ mod tests {
         for (unit, number, text) in [
             (Unit::Days, 3.2549, "3.25"),
             (Unit::Days, 9.999, "10.0"),
-            (Unit::Count, 1234.5, "1234"),
+            (Unit::Count, 1234.5, "1 234"),
+            (Unit::Money, 0.0, "0"),
+            (Unit::Money, 12.3, "12.30"),
             (Unit::Share, 0.0188, "1.88"),
             (Unit::Share, 1.0, "100"),
             (Unit::Score, -0.001, "0.00"),

@@ -2,10 +2,11 @@
 
 use super::Report;
 use super::comparison_table::half_taken;
-use super::numbers::{money, of_hundred, rounded, span, thousands, time};
+use super::numbers::{money, of_hundred, rounded, span, time};
 use super::rule_sets::theft;
 use crate::experiment::brief::{Brief, Row, Trials, bounds};
 use crate::stats::Paired;
+use folkmoot_base::format;
 
 /// What is seen, and what it costs.
 pub struct Finding {
@@ -63,7 +64,7 @@ impl Finding {
         let Brief { trials, choice, .. } = &report.brief;
         let pair @ [best, next] = [choice.best, choice.next];
         let [a, b] = pair.map(|set| report.name(set));
-        let n = thousands(trials.n());
+        let n = format::count(trials.n());
         let (row, more) = match Verdict::of(&report.brief) {
             Verdict::Better(row, more) => (row, more),
             Verdict::Alike => {

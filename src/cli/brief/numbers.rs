@@ -1,15 +1,11 @@
 //! Formats the brief's numbers for lay readers, with only the digits that the runs support.
 
 use crate::story::words::count;
+use folkmoot_base::format;
 
 /// The largest power of ten that is at most a number of at least 1.
 fn power_of_ten(most: f64) -> f64 {
     std::iter::successors(Some(1.0), |power| Some(power * 10.0)).take_while(|&power| power <= most).last().unwrap_or(1.0)
-}
-
-/// A count with thousands apart.
-pub fn thousands(n: usize) -> String {
-    crate::scenario::thousands_apart(&n.to_string(), ',')
 }
 
 /// An amount, rounded to what its 95 % interval supports; `half` is half the width of the interval.
@@ -18,18 +14,21 @@ pub fn rounded(value: f64, half: f64) -> f64 {
     (value / step).round() * step
 }
 
-/// The same in words: `€70,000`. What is not 0 is never shown as 0.
+/// The same in words: `€70 000`. What is not 0 is never shown as 0.
 pub fn money(sign: &str, value: f64, half: f64) -> String {
     let (step, rounded) = (power_of_ten((2.0 * half).max(1.0)), rounded(value, half));
     let is_less = value > 0.0 && rounded == 0.0;
-    let digits = crate::scenario::thousands_apart(&format!("{:.0}", if is_less { step } else { rounded }), ',');
-    if is_less { format!("under {sign}{digits}") } else { format!("{sign}{digits}") }
+    let amount = format::with_currency(sign, &format::fixed(if is_less { step } else { rounded }, 0));
+    if is_less { format!("under {amount}") } else { amount }
 }
 
 /// So many of a hundred: `20`, `under 1`, and 0 only if it never happened.
 pub fn of_hundred(share: f64) -> String {
-    let number = 100.0 * share;
-    if number > 0.0 && number < 0.95 { "under 1".to_owned() } else { format!("{number:.0}") }
+    whole(100.0 * share)
+}
+
+fn whole(number: f64) -> String {
+    if number > 0.0 && number < 0.95 { "under 1".to_owned() } else { format::fixed(number, 0) }
 }
 
 /// A time: days up to 100, then months.
@@ -38,7 +37,7 @@ pub fn time(days: f64) -> String {
         return "the same day".to_owned();
     }
     let (number, what) = if days <= 100.0 { (days, "day") } else { (days / MONTH, "month") };
-    let number = if number > 0.0 && number < 0.95 { "under 1".to_owned() } else { format!("{number:.0}") };
+    let number = whole(number);
     format!("{number} {what}{}", if number.ends_with(" 1") || number == "1" { "" } else { "s" })
 }
 
@@ -73,7 +72,7 @@ mod tests {
     fn no_digit_is_shown_that_the_trials_do_not_support() {
         let shown = [(70_479.0, 2_450.0), (3_612.0, 420.0), (12.0, 300.0), (0.0, 0.0), (1_234_567.0, 10.0)];
         let shown = shown.map(|(value, half)| money("€", value, half));
-        assert_eq!(shown, ["€70,000", "€3,600", "under €100", "€0", "€1,234,570"]);
+        assert_eq!(shown, ["€70 000", "€3 600", "under €100", "€0", "€1 234 570"]);
         assert_eq!([0.0, 0.004, 0.0096, 0.2].map(of_hundred), ["0", "under 1", "1", "20"]);
         assert_eq!([0.4, 1.2, 11.0, 95.0, 125.0].map(time), ["under 1 day", "1 day", "11 days", "95 days", "4 months"]);
         assert_eq!(

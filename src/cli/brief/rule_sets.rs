@@ -7,6 +7,7 @@ use crate::scenario::{Body, Scenario, Source};
 use crate::story::{admission, members, rules, words};
 use crate::text::capital;
 use crate::units::BodyId;
+use folkmoot_base::format;
 
 /// What is given and assumed for all of them, whether all face the same attack, and each rule set with its rules and what is so for it alone.
 pub fn side_by_side(scenarios: &[&Scenario], names: &[String], changes: &[String]) -> (String, bool, Vec<Set>) {
@@ -65,7 +66,7 @@ fn beside(first: &[String], other: &[String], change: &str) -> String {
 
 /// Whether most words of two sentences are the same, at their beginning and their end.
 fn is_version(one: &str, other: &str) -> bool {
-    let [a, b] = [one, other].map(|text| text.split(' ').collect::<Vec<&str>>());
+    let [a, b] = [one, other].map(format::words);
     let alike = a.iter().zip(&b).take_while(|(a, b)| a == b).count();
     let behind = a.iter().rev().zip(b.iter().rev()).take_while(|(a, b)| a == b).count();
     2 * (alike + behind) >= a.len().max(b.len())
@@ -148,8 +149,8 @@ mod tests {
     #[test]
     fn only_what_is_different_is_said_twice() {
         let of =
-            |days: u32| vec!["Above €2,000 all must agree.".to_owned(), format!("Above €10,000 all have {days} days to object.")];
-        assert_eq!(beside(&of(3), &of(7), ""), "The same, but above €10,000 all have 7 days to object.");
+            |days: u32| vec!["Above €2 000 all must agree.".to_owned(), format!("Above €10 000 all have {days} days to object.")];
+        assert_eq!(beside(&of(3), &of(7), ""), "The same, but above €10 000 all have 7 days to object.");
         assert_eq!(beside(&of(3), &of(3), ""), "The same rules.");
         assert_eq!(beside(&of(3), &["All vote.".to_owned()], ""), "All vote.");
     }

@@ -2,7 +2,7 @@
 
 use super::comparison_table::lines;
 use super::finding::Finding;
-use super::numbers::{money, of_hundred, span, thousands, time};
+use super::numbers::{money, of_hundred, span, time};
 use super::power::power;
 use super::rule_sets::side_by_side;
 use super::sensitivity::{condition, decide, drawn, question, supposing_least, sure};
@@ -11,6 +11,7 @@ use crate::experiment::brief::Remedy;
 use crate::export::brief::{Episode, Handout};
 use crate::scenario::Scenario;
 use crate::text::capital;
+use folkmoot_base::format;
 
 /// Switching values that are drawn.
 pub const DRAWN: usize = 2;
@@ -41,7 +42,7 @@ pub fn page(report: &Report) -> Handout {
         lines: lines(brief, &first.currency),
         legend: format!(
             "Shorter is better. Bars: average of {} trials of {}, for waits the median; lines: nine in ten trials. Tick: the shortest; thin tick: may be as short.",
-            thousands(brief.trials.n()),
+            format::count(brief.trials.n()),
             span(days)
         ),
         attempt: brief.attempt.as_ref().filter(|attempt| is_same && is_telling(attempt)).map(|attempt| self::attempt(attempt, report)),

@@ -29,7 +29,7 @@ pub fn of(report: &Report, pair: &Pair) -> String {
     }
     let number = count(main.len(), &format!("{kind} metric"), &format!("{kind} metrics"));
     let lead = if main.len() > STATED { ". The largest differences" } else { "" };
-    let stated: Vec<String> = main.iter().take(STATED).map(|contrast| stated(metric(report, contrast), contrast)).collect();
+    let stated: Vec<String> = main.iter().take(STATED).map(|contrast| stated(report, contrast)).collect();
     format!("Compared with {a}, {b} differs significantly in {number}{lead}: {}.", stated.join("; "))
 }
 
@@ -70,10 +70,11 @@ fn metric<'r>(report: &'r Report, contrast: &Contrast) -> &'r Column {
 }
 
 /// Formats one difference: `median wait for a decision, 41.9 days higher (worse)`.
-fn stated(metric: &Column, contrast: &Contrast) -> String {
+fn stated(report: &Report, contrast: &Contrast) -> String {
+    let metric = metric(report, contrast);
     let is_higher = contrast.paired.is_some_and(|paired| paired.difference > 0.0);
-    let difference = words::difference(metric, contrast);
-    let size = difference.split(' ').next().unwrap_or_default().trim_start_matches(['+', '-']);
+    let difference = words::difference(report, contrast);
+    let size = difference.split(" (").next().unwrap_or_default().trim_start_matches(['+', '-']);
     let direction = if is_higher { "higher" } else { "lower" };
     let judgement = metric.better.more().map_or("", |more| if more == is_higher { " (better)" } else { " (worse)" });
     format!("{}, {size}{} {direction}{judgement}", metrics::name(&metric.id), apart(metric.unit))

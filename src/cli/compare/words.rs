@@ -2,11 +2,12 @@
 
 use super::variant::Variant;
 use super::{Report, verdict};
-use crate::cli::number_format::{aligned, count, factor, full, p_value, value};
+use crate::cli::number_format::{aligned, count, factor, full, in_currency, value};
 use crate::cli::trace_text::wrapped;
 use crate::experiment::compare::{Change, Contrast, Pair};
-use crate::metrics::{Column, Unit};
+use crate::metrics::Unit;
 use crate::story::words;
+use folkmoot_base::format;
 
 /// Kinds of change that are told one by one.
 const TOLD: usize = 6;
@@ -90,26 +91,27 @@ fn row(report: &Report, pair: &Pair, contrast: &Contrast) -> [String; 8] {
     let standing = &report.verdict.standings[contrast.metric];
     let metric = &standing.metric;
     let Some(paired) = contrast.paired else { return [const { String::new() }; 8] };
-    let [a, b] = [paired.a, paired.b].map(|mean| full(metric.unit, mean));
+    let [a, b] = [paired.a, paired.b]
+        .map(|mean| in_currency(&report.variants[0].scenario.currency, metric.unit, &full(metric.unit, mean)));
     let ratio = paired.variance_ratio.map_or_else(String::new, |ratio| format!("x{}", value(Unit::Count, ratio)));
-    let best = pair.of.map(|which| standing.best.get(which).map(|share| format!("{} {:.0} %", letter(which), 100.0 * share)));
+    let best =
+        pair.of.map(|which| standing.best.get(which).map(|share| format!("{} {}", letter(which), format::whole_percent(*share))));
     let best = best.into_iter().flatten().collect::<Vec<String>>().join(", ");
-    [metric.id.clone(), a, b, difference(metric, contrast), paired.n.to_string(), ratio, p_value(contrast.p_holm), best]
+    let p = contrast.p_holm.map_or_else(String::new, format::p_value);
+    [metric.id.clone(), a, b, difference(report, contrast), format::count(paired.n), ratio, p, best]
 }
 
 /// The difference with a sign and its interval, all three with the digits that help the largest. Shares are in points.
-pub fn difference(metric: &Column, contrast: &Contrast) -> String {
+pub fn difference(report: &Report, contrast: &Contrast) -> String {
     let Some(paired) = contrast.paired else { return String::new() };
-    let factor = factor(metric.unit);
+    let unit = report.verdict.standings[contrast.metric].metric.unit;
+    let factor = factor(unit);
     let ends = paired.interval.map_or((paired.difference, paired.difference), |interval| (interval.low, interval.high));
     let size = factor * paired.difference.abs().max(ends.0.abs()).max(ends.1.abs());
     let places = [99.5, 9.95, 0.095, 0.0095, 0.00095].iter().filter(|bound| 0.0 < size && size < **bound).count();
-    let shown = |number: f64| {
-        let text = format!("{:+.places$}", factor * number);
-        if text.contains(|digit: char| ('1'..='9').contains(&digit)) { text } else { text[1..].to_owned() }
-    };
+    let shown = |number: f64| format::signed(&format::fixed(factor * number, places));
     let interval = paired.interval.map(|interval| format!(" ({} to {})", shown(interval.low), shown(interval.high)));
-    shown(paired.difference) + &interval.unwrap_or_default()
+    in_currency(&report.variants[0].scenario.currency, unit, &shown(paired.difference)) + &interval.unwrap_or_default()
 }
 
 /// In what share of runs each is best, where there are more than two.
@@ -117,7 +119,7 @@ fn bests(report: &Report) -> String {
     let head = ["metric".to_owned(), (0..report.variants.len()).map(|which| format!("{:<6}", letter(which))).collect()];
     let listed = report.verdict.standings.iter().filter(|standing| report.shows_all || standing.metric.is_headline);
     let rows = listed.filter(|standing| !standing.best.is_empty()).map(|standing| {
-        let shares = standing.best.iter().map(|share| format!("{:.0} %", 100.0 * share));
+        let shares = standing.best.iter().map(|share| format::whole_percent(*share));
         [standing.metric.id.clone(), shares.map(|share| format!("{share:<6}")).collect()]
     });
     format!("\nShare of runs in which each rule set is best\n\n{}", aligned(std::iter::once(head).chain(rows)))

@@ -5,6 +5,7 @@ use crate::discovery::{FinalBox, InputValues, Limit};
 use crate::export::{Chart, Peel, Picture, Region, Side, Spot};
 use crate::tables::{Axis, Levels, scale};
 use crate::text::capital;
+use folkmoot_base::format::percent;
 
 /// The whole picture.
 pub fn of<'t>(report: &'t Report) -> Picture<'t> {
@@ -24,7 +25,7 @@ pub fn of<'t>(report: &'t Report) -> Picture<'t> {
 fn title(report: &Report) -> String {
     let id = &report.tables.metrics[report.condition.metric].id;
     let condition = capital(&report.condition.shown.replacen(id.as_str(), &crate::metrics::name(id), 1));
-    let percent = |density: Option<f64>| density.map_or_else(|| "none".to_owned(), |density| format!("{:.0} %", 100.0 * density));
+    let percent = |density: Option<f64>| density.map_or_else(|| "none".to_owned(), percent);
     let everywhere = percent(report.all.density());
     match report.found.boxes.first() {
         Some(found) => {
@@ -50,7 +51,6 @@ fn region(report: &Report, at: usize, found: &FinalBox) -> Region {
     });
     let held = found.held.as_ref().and_then(|held| Some((held.coverage()?, held.inside.density()?)));
     let end = Peel { coverage: found.step.coverage, density: found.step.density, held };
-    let percent = |share: f64| format!("{:.0} %", 100.0 * share);
     let back = |of: fn((f64, f64)) -> f64| {
         held.map_or_else(String::new, |held| format!(" ({} on points that the search did not see)", percent(of(held))))
     };

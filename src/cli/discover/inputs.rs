@@ -3,6 +3,7 @@
 use super::condition::Condition;
 use crate::discovery::{Bounds, Cases, Input, InputValues, Limit};
 use crate::tables::{Axis, Levels, Tables, scale};
+use folkmoot_base::format;
 
 /// Distinct values up to which limits go by the values themselves.
 const FEW: usize = 12;
@@ -64,12 +65,10 @@ fn goes_by_values(axis: &Axis) -> bool {
     axis.cells.len() <= FEW || short
 }
 
-/// A number of an axis as people read it.
+/// Formats a value of an axis as it would be typed.
 fn shown(axis: &Axis, number: f64) -> String {
     let (factor, suffix) = scale(axis);
-    let text = format!("{:.9}", factor * number);
-    let text = text.trim_end_matches('0').trim_end_matches('.');
-    format!("{}{suffix}", if text.is_empty() || text == "-0" { "0" } else { text })
+    format::plain(factor * number, 9) + suffix
 }
 
 /// The numbers between which a limit lets in.

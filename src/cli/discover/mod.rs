@@ -10,13 +10,14 @@ mod words;
 pub use condition::Condition;
 
 use super::command_line::Line;
-use super::number_format::{full, plain};
+use super::number_format::full;
 use super::result_folders::{self, axes, usual_folder};
 use super::{Failure, Output, messages, usual};
 use crate::discovery::{CaseCount, Criterion, Discovery, Growth, Node, Patience, Search, discover, tree};
 use crate::metrics::Unit;
 use crate::scenario::{Scale, quantity};
 use crate::tables::Tables;
+use folkmoot_base::format;
 use inputs::SearchSpace;
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -207,7 +208,7 @@ fn refuse_all_or_none(tables: &Tables, condition: &Condition, values: &[Option<f
 /// The line that gives the same results of a folder.
 fn command(args: &Args, folder: &str) -> String {
     let usual: Args = usual([format!("--where={}", args.condition)], &args.folder);
-    let percent = |share: f64| format!("{}%", plain(100.0 * share));
+    let percent = |share: f64| format!("{}%", format::plain(100.0 * share, 6));
     let unless = |usual: f64, share: f64| Some(percent(share)).filter(|_| (share - usual).abs() > 1e-12);
     Line::of("discover")
         .words([folder])

@@ -1,9 +1,10 @@
 //! Text output of `discover`, main finding first.
 
 use super::{Report, inputs};
-use crate::cli::number_format::{aligned, plain};
+use crate::cli::number_format::aligned;
 use crate::discovery::{FinalBox, Node, SEARCHES};
 use crate::tables::Axis;
+use folkmoot_base::format;
 
 /// The whole.
 pub fn of(report: &Report) -> String {
@@ -79,13 +80,13 @@ fn one(report: &Report, at: usize, found: &FinalBox) -> String {
         ("  density", percent(Some(step.density)), format!("of the {} runs inside are cases", step.tally.runs), density),
         ("  coverage", percent(Some(step.coverage)), format!("of all cases are inside{after}"), coverage),
         ("  mass", percent(Some(step.mass)), "of all runs are inside".to_owned(), String::new()),
-        ("  search", p(found.p), format!("p value of the box, from {SEARCHES} permutations"), String::new()),
+        ("  search", format::p_value(found.p), format!("p value of the box, from {SEARCHES} permutations"), String::new()),
     ];
     text += &aligned(rows.map(|(name, value, what, held)| [name.to_owned(), value, what, held]));
     let mut limits = vec![["  limit", "p", "density without it"].map(str::to_owned)];
     for limit in &found.restrictions {
         let words = inputs::limit(&tables.axes[axes[limit.input]], &found.bounds.0[limit.input], short);
-        limits.push([format!("  {words}"), p(limit.p), percent(Some(limit.density_without))]);
+        limits.push([format!("  {words}"), format::p_value(limit.p), percent(Some(limit.density_without))]);
     }
     text + &aligned(limits)
 }
@@ -97,12 +98,12 @@ fn ending(report: &Report) -> String {
         0 => format!(
             "\nNo box: the best box that peeling finds is no better than those in permuted results (p = {}).\nTry \
                  more points, other inputs or another condition.\n",
-            p(ending.p)
+            format::p_value(ending.p)
         ),
         _ if ending.thin => {
             format!("\nNo box beyond {these}: cases would be no more frequent in the next box than overall.\n")
         }
-        _ => format!("\nNo box beyond {these}: the next box is not significant (p = {}).\n", p(ending.p)),
+        _ => format!("\nNo box beyond {these}: the next box is not significant (p = {}).\n", format::p_value(ending.p)),
     }
 }
 
@@ -116,15 +117,7 @@ fn branches(report: &Report, node: &Node, indent: &str, text: &mut String) {
     }
 }
 
-/// A share in percent; small and large ones keep a digit.
+/// Formats a share of runs, which is absent where there are no runs.
 fn percent(share: Option<f64>) -> String {
-    match share {
-        None => "no run".to_owned(),
-        Some(share) if share > 0.0 && share < 0.1 || share > 0.9 && share < 1.0 => format!("{:.1} %", 100.0 * share),
-        Some(share) => format!("{:.0} %", 100.0 * share),
-    }
-}
-
-fn p(p: f64) -> String {
-    if p < 0.001 { "< 0.001".to_owned() } else { plain((p * 1000.0).round() / 1000.0) }
+    share.map_or_else(|| "no run".to_owned(), format::percent)
 }

@@ -4,7 +4,8 @@ use super::text::{hanging, title};
 use crate::cli::Output;
 use crate::scenario::Scenario;
 use crate::story::constitution::{PowerShift, Redline, Shift, redlines, shifts};
-use crate::story::words::{decisions, list, number};
+use crate::story::words::{decisions, list};
+use folkmoot_base::format;
 use serde::Serialize;
 
 const POWER: &str =
@@ -66,7 +67,7 @@ fn consequences(shift: &Shift) -> String {
     }
     let Some(groups) = &shift.power else { return text };
     let course = |group: &PowerShift| {
-        let [old, new] = group.share.map(|share| number((1000.0 * share).round() / 10.0));
+        let [old, new] = group.share.map(|share| format::trimmed((1000.0 * share).round() / 10.0, 1));
         let mark = if group.share[1] > group.share[0] { "  Gains:  " } else { "  Loses:  " };
         let [from, to] = group.is_exact.map(|is_exact| if is_exact { "" } else { "about " });
         (mark, if old == new { "by less than 0.1 %".to_owned() } else { format!("from {from}{old} % to {to}{new} %") })

@@ -50,10 +50,10 @@ pub fn title(scenario: &Scenario) -> String {
     if scenario.title.is_empty() { capital(&scenario.name.replace('_', " ")) } else { scenario.title.clone() }
 }
 
-/// A paragraph that hangs from a mark; nothing for an empty one. No line ends between a number and its `%`.
+/// A paragraph that hangs from a mark; nothing for an empty one.
 pub fn hanging(mark: &str, paragraph: &str) -> String {
     if paragraph.is_empty() {
         return String::new();
     }
-    wrapped_after(mark, &visible(paragraph).replace(" %", "\u{a0}%"), &" ".repeat(width(mark))).replace("\u{a0}%", " %")
+    wrapped_after(mark, &visible(paragraph), &" ".repeat(width(mark)))
 }

@@ -8,6 +8,7 @@ use crate::cli::number_format::header;
 use crate::cli::{Failure, Output, messages};
 use crate::export::{Chart, Dot, Picture};
 use crate::folder::{refuse_old, refuse_results, stems, write_new};
+use folkmoot_base::format::whole_percent;
 use std::path::Path;
 
 /// Refuses a place for the picture of one body before it is drawn.
@@ -105,7 +106,7 @@ fn title(dots: &[Dot]) -> String {
     let apart = |dot: &&Dot| (dot.banzhaf.low - dot.weight).max(dot.weight - dot.banzhaf.high);
     let most = dots.iter().max_by(|one, other| apart(one).total_cmp(&apart(other))).filter(|dot| apart(dot) > NOTICED);
     let Some(dot) = most else { return "Everybody has as much power as votes".to_owned() };
-    let [votes, power] = [dot.weight, dot.banzhaf.value].map(|share| format!("{:.0} %", 100.0 * share));
+    let [votes, power] = [dot.weight, dot.banzhaf.value].map(whole_percent);
     format!("{} has {votes} of the votes and {power} of the power", dot.name)
 }
 

@@ -7,9 +7,10 @@ use crate::cli::number_format::{aligned, header};
 use crate::cli::trace_text::{wrapped, wrapped_after};
 use crate::power::{Estimate, Method};
 use crate::scenario::Scenario;
-use crate::story::words::{decisions, exact_money, list};
+use crate::story::words::{decisions, list};
 use crate::text::message_line;
 use crate::units::Money;
+use folkmoot_base::format::{exact_money, whole_percent};
 
 const PREMISE: &str = "A coalition can carry a proposal if the proposal passes even when all other members vote against it and \
     their objections are upheld. A coalition can stop a proposal if all other members together cannot carry it. A member with \
@@ -31,7 +32,7 @@ pub fn finding(scenario: &Scenario, ways: &[WholeWay]) -> Option<String> {
     let major = groups.iter().map(|it| (it, it.indices.shapley_shubik)).find(|(_, share)| share.low > 0.5 && share.value < 0.995);
     let about = if *method == Method::Exact { "" } else { "about " };
     let major = major.map_or_else(String::new, |(it, share)| {
-        format!("; {about}{:.0} % of the power (Shapley) is held by the {}", 100.0 * share.value, scenario.called(&it.group))
+        format!("; {about}{} of the power (Shapley) is held by the {}", whole_percent(share.value), scenario.called(&it.group))
     });
     let (what, n) = (decisions(&scenario.called(kind)) + &cases(scenario, way), parties.len());
     let [carry, stop] = [carry, stop].map(|can| can.smallest.len());
@@ -74,7 +75,7 @@ fn heading(scenario: &Scenario, way: &WholeWay) -> String {
 fn franchise(scenario: &Scenario, election: &Franchise) -> String {
     let about = if election.power.as_ref().is_some_and(|power| power.method == Method::Exact) { "" } else { "about " };
     let worth = election.electors_shapley_shubik.map_or_else(String::new, |shares| {
-        let [without, with] = shares.map(|share| format!("{:.0} %", 100.0 * share));
+        let [without, with] = shares.map(whole_percent);
         format!("Members who only vote in elections then hold {about}{with} of the power (Shapley), instead of {without}. ")
     });
     let told =

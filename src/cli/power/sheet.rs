@@ -1,10 +1,10 @@
 //! One voting body with named seats: the data behind the text, JSON, tables and plots of `power`.
 
-use crate::cli::number_format::plain;
 use crate::dice::{Dice, Key, Purpose};
 use crate::power::{Acts, BigUint, Body, Concentration, Estimate, Form, Fraction, Method, Minimal, Power};
 use crate::scenario::TokenAmount;
 use crate::units::Weight;
+use folkmoot_base::format;
 
 /// What one unit of weight is.
 #[derive(Clone, Debug, PartialEq)]
@@ -178,7 +178,7 @@ impl Sheet {
                 let text = format!("{}.{:06}", weight / one, weight % one);
                 text.trim_end_matches('0').trim_end_matches('.').to_owned()
             }
-            Unit::Parts(per_vote) => plain(weight as f64 / per_vote),
+            Unit::Parts(per_vote) => format::plain(weight as f64 / per_vote, 6),
         }
     }
 

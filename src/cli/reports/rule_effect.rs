@@ -4,6 +4,7 @@ use crate::experiment::compare::LEVEL;
 use crate::metrics::WAIT_OF_KIND;
 use crate::stats::Paired;
 use crate::story::words::joined;
+use folkmoot_base::format;
 
 /// What was done with the proposals that matter most, of which the first that has a value is told with and without the rule.
 const HARM: [(&str, &str); 2] = [
@@ -83,7 +84,7 @@ pub fn answer(rules: &[String], differences: &[(String, Paired)]) -> String {
         match sure(paired) {
             Sure::Real => {
                 let sentence = if paired.difference < 0.0 { less } else { more };
-                let size = brief(factor * paired.difference.abs());
+                let size = effect_size(factor * paired.difference.abs());
                 let told = sentence.replace('#', &size);
                 said.push(if size == "1" { told.replace("1 days", "1 day") } else { told });
             }
@@ -132,14 +133,13 @@ fn with_and_without(rule: &str, what: &str, paired: &Paired) -> String {
     format!("Without {rule}, {} of 100 {what}; with it, {}{end}.", shown(without), shown(with))
 }
 
-/// A size in as many digits as a sentence bears.
-fn brief(size: f64) -> String {
+/// Formats the size of an effect with one or two significant digits.
+fn effect_size(size: f64) -> String {
     if size < 0.0095 {
-        return "less than 0.01".to_owned();
+        "less than 0.01".to_owned()
+    } else {
+        format::trimmed(size, [9.95, 0.095].iter().filter(|bound| size < **bound).count())
     }
-    let places = [9.95, 0.095].iter().filter(|bound| size < **bound).count();
-    let text = format!("{size:.places$}");
-    text.strip_suffix(".0").map_or(text.clone(), str::to_owned)
 }
 
 #[cfg(test)]

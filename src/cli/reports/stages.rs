@@ -5,10 +5,11 @@ use crate::cli::trace_text::wrapped;
 use crate::metrics::{StageCounts, StageTotals};
 use crate::rules::route::Decider;
 use crate::rules::{Asks, Mechanism, Next, Stage};
-use crate::scenario::{Body, Scenario, thousands_apart};
+use crate::scenario::{Body, Scenario};
 use crate::story::words::length;
 use crate::text::{capital, exact_part};
 use crate::units::Ratio;
+use folkmoot_base::format;
 
 /// Share of what a stage deals with from which on a fault of it stands out.
 const STRIKING: f64 = 0.2;
@@ -182,9 +183,9 @@ fn obstacle(scenario: &Scenario, stage: &Stage, totals: &StageTotals) -> Option<
 fn row(scenario: &Scenario, stage: &Stage, totals: &StageTotals) -> Vec<String> {
     let counts = &totals.counts;
     let mean = |sum: u64| match sum as f64 / totals.runs as f64 {
-        _ if sum == 0 || totals.runs == 1 => sum.to_string(),
+        _ if sum == 0 || totals.runs == 1 => format::count(sum),
         ..0.05 => "<0.1".to_owned(),
-        mean => format!("{mean:.1}"),
+        mean => format::fixed(mean, 1),
     };
     // That a body of one group turns its own decisions is no news.
     let is_mixed = body(scenario, stage).is_some_and(|body| body.groups.len() > 1);
@@ -197,7 +198,7 @@ fn row(scenario: &Scenario, stage: &Stage, totals: &StageTotals) -> Vec<String> 
         Some((who, n)) => format!("{who}, {}", percent(n, counts.ended())),
     };
     let [harmful, good] = ended_by_worth(counts);
-    let days = totals.days_mean.map_or_else(|| "-".to_owned(), |days| format!("{days:.1}"));
+    let days = totals.days_mean.map_or_else(|| "-".to_owned(), |days| format::fixed(days, 1));
     let mut row = vec![format!("{}{}", if scenario.kinds.len() > 1 { "    " } else { "  " }, scenario.called(&stage.name))];
     row.extend([counts.came_in, counts.passed, counts.stopped, counts.lapsed, counts.open].map(mean));
     // A pause tells no harmful proposal from a good one.
@@ -233,7 +234,7 @@ fn the_quorum(share: Option<Ratio>) -> String {
 }
 
 fn some(n: u64) -> String {
-    if n == 0 { "none".to_owned() } else { thousands_apart(&n.to_string(), ' ') }
+    if n == 0 { "none".to_owned() } else { format::count(n) }
 }
 
 /// `none of 78`, `5 of 78`, `all 78`.
@@ -248,10 +249,5 @@ fn of(part: u64, whole: u64) -> String {
 
 /// 0 and 100 are kept for none and all.
 fn percent(part: u64, whole: u64) -> String {
-    match (200 * part + whole).checked_div(2 * whole) {
-        None => "-".to_owned(),
-        Some(0) if part > 0 => "<1 %".to_owned(),
-        Some(100) if part < whole => ">99 %".to_owned(),
-        Some(percent) => format!("{percent} %"),
-    }
+    if whole == 0 { "-".to_owned() } else { format::whole_percent(part as f64 / whole as f64) }
 }

@@ -7,6 +7,7 @@ use crate::scenario::{Problem, Problems, Scenario};
 use crate::story::{Focus, Names, Teller, words};
 use crate::text::{self, quoted};
 use crate::units::Tick;
+use folkmoot_base::format;
 use std::fmt::Write as _;
 
 /// What of a run is told.
@@ -96,11 +97,11 @@ pub fn wrapped(line: &str, margin: &str) -> String {
     wrapped_after(margin, line, margin)
 }
 
-/// A line broken between words; what follows is set in.
+/// Wraps a line between words, never inside a number. `first` begins the first line and `next` every other.
 pub fn wrapped_after(first: &str, line: &str, next: &str) -> String {
     let mut text = first.to_owned();
     let (mut width, mut begun) = (text::width(first), false);
-    for word in line.split(' ') {
+    for word in format::words(line) {
         let len = text::width(word);
         if begun && width + 1 + len > WIDTH {
             let _ = write!(text, "\n{next}");

@@ -1,6 +1,6 @@
 //! Reports an experiment's results as text or one JSON object.
 
-use crate::cli::number_format::{aligned, count, full, is_percent, suffix, value};
+use crate::cli::number_format::{aligned, count, full, in_currency, is_percent, suffix, value};
 use crate::cli::rule_effect::answer;
 use crate::cli::stages;
 use crate::cli::trace_text::wrapped;
@@ -46,7 +46,8 @@ pub fn in_words(finished: &RunResults, scenario: &Scenario, again: &str, all: bo
     text += &caveats(&finished.findings, scenario);
     let first = |metric: &Column| metric.is_headline && (attacked || metric.topic != Topic::Theft);
     let told = plain.clone().filter(|finding| all || first(&finding.metric));
-    text += &by_question(told.clone().map(|finding| (finding.metric.topic, row(finding, finished))).collect());
+    text +=
+        &by_question(told.clone().map(|finding| (finding.metric.topic, row(finding, finished, &scenario.currency))).collect());
     text += &stages::in_words(scenario, &finished.stages);
     text += "\n";
     if !all {
@@ -111,7 +112,7 @@ fn by_question<const N: usize>(mut rows: Vec<(Topic, [String; N])>) -> String {
 }
 
 /// Name, value, interval, what it is.
-fn row(finding: &Finding, finished: &RunResults) -> [String; 4] {
+fn row(finding: &Finding, finished: &RunResults, currency: &str) -> [String; 4] {
     let metric = &finding.metric;
     let name = format!("  {}", metric.id);
     let definition = metric.definition.clone();
@@ -121,7 +122,8 @@ fn row(finding: &Finding, finished: &RunResults) -> [String; 4] {
     let missing = finished.runs.ok.saturating_sub(summary.n as u64);
     let note = if missing > 0 { format!(" ({missing} runs have no value.)") } else { String::new() };
     let note = note + &cause(&metric.id, &finished.findings);
-    [name, full(metric.unit, summary.mean), interval(metric.unit, summary), definition + &note]
+    let mean = in_currency(currency, metric.unit, &full(metric.unit, summary.mean));
+    [name, mean, interval(metric.unit, summary), definition + &note]
 }
 
 /// What made a metric so, and in how many of all runs; empty where nothing did.

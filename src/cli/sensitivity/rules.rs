@@ -16,6 +16,7 @@ use crate::runs::MODEL_VERSION;
 use crate::scenario::Scenario;
 use crate::story::words::list;
 use crate::text::capital;
+use folkmoot_base::format;
 use serde::Serialize;
 use std::path::Path;
 use std::process::ExitCode;
@@ -171,7 +172,7 @@ fn effects<'a>(request: &ReformRequest<'a>, reform: &'a Reform) -> impl Iterator
 }
 
 fn row(request: &ReformRequest, (metric, effect): (&Column, RuleEffect)) -> [String; 4] {
-    let signed = |number: f64| format!("{}{}", if number > 0.0 { "+" } else { "" }, digits(metric.unit, number));
+    let signed = |number: f64| format::signed(&digits(metric.unit, number));
     let interval = effect.interval.map(|[low, high]| format!("({} to {}{})", signed(low), signed(high), apart(metric.unit)));
     let side = effect.is_gain.map_or("", |is_gain| if is_gain { "gain" } else { "cost" });
     [format!("   {side:4}"), called(request, metric), from_to(metric.unit, effect), interval.unwrap_or_default()]
@@ -189,5 +190,5 @@ fn from_to(unit: Unit, effect: RuleEffect) -> String {
 
 /// A score moves in its third digit.
 fn digits(unit: Unit, number: f64) -> String {
-    if unit == Unit::Score { format!("{number:.3}") } else { value(unit, number) }
+    if unit == Unit::Score { format::fixed(number, 3) } else { value(unit, number) }
 }

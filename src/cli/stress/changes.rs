@@ -1,13 +1,14 @@
 //! The table of rule changes that `stress` proposes.
 
 use super::Case;
-use super::words::{digits, how, paragraph, percent, verb, with_interval};
+use super::words::{how, paragraph, verb, with_interval};
 use crate::cli::command_line::Line;
 use crate::cli::number_format::{aligned, header};
 use crate::story::words::joined;
 use crate::stress::{Attack, Holes, Mean, Remedies, Remedy};
 use crate::text::capital;
 use crate::units::Money;
+use folkmoot_base::format::{percent, short};
 
 /// The rules as they are, then every change behind its letter.
 pub fn lettered(remedies: &Remedies) -> impl Iterator<Item = (String, &Remedy)> + Clone {
@@ -149,7 +150,7 @@ fn patches(holes: &Holes, remedies: &Remedies) -> String {
 }
 
 pub fn days(wait: Option<Mean>) -> String {
-    match wait.map(|wait| digits(wait.mean)) {
+    match wait.map(|wait| short(wait.mean)) {
         None => "unknown".to_owned(),
         Some(days) => format!("{days} day{}", if days == "1" { "" } else { "s" }),
     }

@@ -2,9 +2,10 @@
 
 use super::Case;
 use super::changes::{days, lettered, name};
-use super::words::{percent, verb};
+use super::words::verb;
 use crate::export::{Chart, Picture, Plane, Track};
 use crate::stress::{Goal, Mean, Remedies, Remedy};
+use folkmoot_base::format::percent;
 
 impl<'a> Case<'a> {
     pub(super) fn loss(&self, remedies: &Remedies) -> Picture<'a> {

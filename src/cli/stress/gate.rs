@@ -1,10 +1,11 @@
 //! `stress --gate`: tests each limit against the plan that exceeds it most often.
 
-use super::words::{NOT_SIMULATED, how, paragraph, percent, success, thousands, verb, with_interval};
+use super::words::{NOT_SIMULATED, how, paragraph, success, verb, with_interval};
 use super::{Case, tables};
 use crate::cli::Output;
 use crate::stress::{Gate, Halt, Lab, LimitState, Ruling, Terms};
 use crate::text::number;
+use folkmoot_base::format::{self, percent};
 use serde_json::json;
 use std::process::ExitCode;
 
@@ -49,7 +50,7 @@ impl<'a> Case<'a> {
         let (deed, most) = (success(limit.goal, threshold), number(100.0 * limit.in_fewer_than.value()));
         let text = format!("\n{}", paragraph(&format!("{state}: {who} may {deed} in fewer than {most} % of runs."), ""));
         let Some(attack) = &ruling.attack else { return text + "  No attack plan is possible.\n" };
-        let often = with_interval(frequency, &format!(" of {} runs", thousands(replicates)));
+        let often = with_interval(frequency, &format!(" of {} runs", format::count(replicates)));
         let (does, damage) = (verb(limit.goal), percent(attack.damage.mean));
         let plan = format!(" It {does} {damage} on average and is carried out by {}: {}", attack.who, how(attack));
         let plan = if attack.damage.mean > 0.0 { plan } else { String::new() };

@@ -197,7 +197,7 @@ impl<'a> Case<'a> {
 
     fn again(&self, lab: &Lab) -> String {
         let line = line(self.args, &self.args.scenario, self.scenario, self.terms);
-        format!("\n{} runs in total. To reproduce: {}\n", words::thousands(lab.n_runs()), line.0)
+        format!("\n{} runs in total. To reproduce: {}\n", folkmoot_base::format::count(lab.n_runs()), line.0)
     }
 }
 

@@ -4,11 +4,11 @@ use super::Case;
 use crate::cli::command_line::Line;
 use crate::cli::number_format::{aligned, header};
 use crate::cli::trace_text::wrapped_after;
-use crate::scenario::thousands_apart;
-use crate::story::words::{list, money};
+use crate::story::words::list;
 use crate::stress::{Attack, Coalition, Goal, Holes, Mean, StageBound, two_digits};
 use crate::text::{capital, count, number};
 use crate::units::Money;
+use folkmoot_base::format::{self, percent, short};
 
 impl Case<'_> {
     /// The worst hole as a story, all holes as a table, and the cheapest success.
@@ -36,7 +36,7 @@ impl Case<'_> {
         if let Some(own) = &found.own {
             text += &paragraph(&format!("With the scenario's own plan, {} can {}.", own.who, self.deed(own)), "");
         }
-        let (runs, each) = (thousands(n_runs), self.terms.replicates);
+        let (runs, each) = (format::count(n_runs), self.terms.replicates);
         let mut basis = format!("{runs} runs. Each figure is based on {each} held-out runs; 95 % intervals in brackets.");
         if !found.holes.is_empty() {
             basis += &format!(" An attack succeeds if the insiders {}.", success(self.terms.goal, found.threshold));
@@ -65,7 +65,7 @@ impl Case<'_> {
         }
         text += &format!(". {}", capital(&how(attack)));
         if made > 0.0 {
-            text += &format!(" Dishonest proposals per run: {} submitted, {} paid.", digits(made), digits(paid));
+            text += &format!(" Dishonest proposals per run: {} submitted, {} paid.", short(made), short(paid));
         }
         let [struck, raised] = attack.objections;
         if raised >= 1.0 && 3.0 * struck > raised {
@@ -140,7 +140,7 @@ impl Case<'_> {
              payments. What members notice depends on their `attention` and `context`: rerun a plan with other values \
              before you rely on the result."
         );
-        let [run, all] = found.openings.map(|n| thousands(n as u64));
+        let [run, all] = found.openings.map(format::count);
         let mut not_tried = format!("Not tried: {NOT_SIMULATED}.");
         if !found.moves_not_tried.is_empty() {
             not_tried += &format!(" Moves excluded or not applicable: {}.", found.moves_not_tried.join(", "));
@@ -174,7 +174,7 @@ impl Case<'_> {
     }
 
     pub(super) fn exactly(&self, amount: Money) -> String {
-        format!("{}{}", self.scenario.currency, money(amount))
+        format::money(&self.scenario.currency, amount)
     }
 }
 
@@ -211,31 +211,13 @@ pub fn verb(goal: Goal) -> &'static str {
     }
 }
 
-pub fn percent(share: f64) -> String {
-    if share > 0.0 && share < 0.0005 { "under 0.1 %".to_owned() } else { format!("{} %", digits(100.0 * share)) }
-}
-
 /// `76 % of the money (74 to 77)`.
 pub fn with_interval(share: Mean, of: &str) -> String {
-    let [low, high] = [share.low, share.high].map(|end| digits(100.0 * end));
+    let [low, high] = [share.low, share.high].map(|end| short(100.0 * end));
     format!("{}{of}{}", percent(share.mean), if low == high { String::new() } else { format!(" ({low} to {high})") })
-}
-
-/// Whole from ten on, else with one digit behind the point.
-pub fn digits(value: f64) -> String {
-    number(if value.abs() < 9.95 || (99.5..100.0).contains(&value) { (10.0 * value).round() / 10.0 } else { value.round() } + 0.0)
-}
-
-pub fn thousands(n: u64) -> String {
-    thousands_apart(&n.to_string(), ' ')
 }
 
 /// A text broken into lines behind a mark or a margin, never within a number.
 pub fn paragraph(text: &str, mark: &str) -> String {
-    let mut tied = String::new();
-    for word in text.split(' ') {
-        let belongs = tied.ends_with(|c: char| c.is_ascii_digit()) && word.starts_with(|c: char| c.is_ascii_digit() || c == '%');
-        tied.extend([if belongs { "\u{a0}" } else { " " }, word]);
-    }
-    wrapped_after(mark, tied.trim_start(), &" ".repeat(mark.len())).replace('\u{a0}', " ")
+    wrapped_after(mark, text.trim_start(), &" ".repeat(mark.len()))
 }

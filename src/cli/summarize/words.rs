@@ -2,13 +2,14 @@
 
 use super::Report;
 use crate::cli::finding::{Evidence, bracket, can_be_told, lines};
-use crate::cli::number_format::{aligned, behind, full, listed, mark, p_value, plain, suffix, value};
+use crate::cli::number_format::{aligned, behind, full, listed, mark, suffix, value};
 use crate::export::survey::shown_settings;
 use crate::metrics::Better;
 use crate::scenario::shown;
 use crate::stats::Sight;
 use crate::story::words::list;
 use crate::tables::{Answer, Measure, Over};
+use folkmoot_base::format;
 
 /// The whole.
 pub fn of(report: &Report) -> String {
@@ -84,7 +85,7 @@ fn basis(report: &Report) -> String {
         text += &format!("In brackets: 95 % intervals of the mean over {over}.");
     }
     if n > 1 && (report.chosen || report.answers.iter().any(|answer| has_several(answer))) {
-        let zone = plain(100.0 * report.question.zone);
+        let zone = format::trimmed(100.0 * report.question.zone, 6);
         let from = settings.shown(tables, report.question.baseline);
         let dice = if settings.are_paired() { ", with common random numbers" } else { "" };
         text += &format!("\nDifferences are from {from}{dice}");
@@ -101,7 +102,7 @@ fn basis(report: &Report) -> String {
 }
 
 fn counted(n: usize, what: &str) -> String {
-    if n == 1 { format!("one {what}") } else { format!("{n} {what}s") }
+    if n == 1 { format!("one {what}") } else { format!("{} {what}s", format::count(n)) }
 }
 
 fn heading(measure: &Measure) -> String {
@@ -170,5 +171,8 @@ fn cells(measure: &Measure, sight: &Sight, marked: bool) -> [String; 9] {
 fn difference(measure: &Measure, answer: &Answer, setting: usize) -> [String; 2] {
     let Some(contrast) = answer.contrasts[setting] else { return ["baseline".to_owned(), String::new()] };
     let Some(paired) = contrast.paired else { return ["no paired runs".to_owned(), String::new()] };
-    [value(measure.unit, paired.difference) + &bracket(measure.unit, paired.interval), p_value(contrast.p_holm)]
+    [
+        value(measure.unit, paired.difference) + &bracket(measure.unit, paired.interval),
+        contrast.p_holm.map_or_else(String::new, format::p_value),
+    ]
 }

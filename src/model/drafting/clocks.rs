@@ -1,9 +1,10 @@
 //! Finds time limits and meeting schedules that conflict.
 
 use super::stage_context::StageContext;
-use super::{RARE, meets_path, percent};
+use super::{RARE, meets_path};
 use crate::scenario::{Body, Meetings};
 use crate::world::World;
+use folkmoot_base::format::percent;
 use folkmoot_base::rules::route::Judge;
 use folkmoot_base::rules::{Asks, Count, Defect, Facts, Flaw, Next, Side, Verdict, share_below};
 use folkmoot_base::theory::binomial;

@@ -1,12 +1,13 @@
 //! Finds a seat whose weight lets it pass or block everything. Rules that name one person, count heads or need unanimity are
 //! explicit about this already.
 
+use super::amended;
 use super::stage_context::{SeatHolder, StageContext};
-use super::{amended, percent};
 use crate::control::{Procedure, procedures};
 use crate::engine::Simulation;
 use crate::scenario::Scenario;
 use crate::world::World;
+use folkmoot_base::format::percent;
 use folkmoot_base::rules::choice::Says;
 use folkmoot_base::rules::weight::Measure;
 use folkmoot_base::rules::{Asks, Defect, Flaw, Next, Verdict};

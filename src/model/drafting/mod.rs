@@ -41,7 +41,7 @@ pub(crate) fn review(scenario: &Scenario, document: &Document, warnings: &mut Ve
     let (mut pilot, honest) = (Pilot::new(), honest(scenario.clone()));
     let trial = pilot.survey(&honest);
     let mut defects = scenario.gaps(true);
-    defects.extend(scenario.kinds.iter().flat_map(|kind| kind.overlaps()));
+    defects.extend(scenario.kinds.iter().flat_map(|kind| kind.overlaps(&scenario.currency)));
     defects.extend(reach::defects(scenario, &trial, &mut pilot));
     defects.extend(at_the_start(scenario));
     let (observed, untried) = turnout::defects(&honest, &trial, &mut pilot, &defects);
@@ -100,14 +100,4 @@ fn amended(scenario: &Scenario, path: String, value: &str) -> Option<Scenario> {
 /// The path of a key of a body's meetings.
 fn meets_path(body: &Body, key: &str) -> String {
     format!("{}.{}.meets.{key}", if body.kind == BodyKind::Cell { "cells" } else { "bodies" }, body.name)
-}
-
-/// A share, 0 to 1, with a decimal where it is small.
-fn percent(share: f64) -> String {
-    match 100.0 * share {
-        percent if percent <= 0.0 => "0 %".to_owned(),
-        percent if percent < 0.1 => "less than 0.1 %".to_owned(),
-        percent if percent < 9.95 => format!("{percent:.1} %"),
-        percent => format!("{percent:.0} %"),
-    }
 }

@@ -4,6 +4,7 @@ use super::RARE;
 use super::pilot::Observations;
 use crate::scenario::outlook::MONTH_DAYS;
 use crate::scenario::{Group, Scenario};
+use folkmoot_base::format;
 use folkmoot_base::rules::{Defect, Flaw};
 use folkmoot_base::units::{Tick, Ticks};
 
@@ -26,6 +27,7 @@ pub fn runway(scenario: &Scenario, trial: &Observations) -> Option<Defect> {
     if months > 0.0 && months < horizon && (n_dry >= RARE * n_runs || is_stuck) {
         let missing = (-spare).ceil() as u64;
         let missing = missing.saturating_add(1).checked_next_multiple_of(10_u64.pow(missing.max(10).ilog10() - 1))?;
+        let missing = format::with_currency(&scenario.currency, &format::count(missing));
         let message =
             format!("if every proposal were approved, the money would last {months:.1} months (a run lasts {horizon:.1})");
         let hint = format!("increase the money paid in during the run by {missing}, or expect accepted work to go unfunded");
@@ -38,6 +40,7 @@ pub fn runway(scenario: &Scenario, trial: &Observations) -> Option<Defect> {
     let budgets = scenario.cells.iter().filter_map(|cell| Some((cell.budget?.amount, &cell.name)));
     let set_aside: f64 = budgets.clone().map(|(amount, _)| amount.major()).sum();
     if let Some((_, cell)) = budgets.max().filter(|_| set_aside > spare) {
+        let set_aside = format::with_currency(&scenario.currency, &format::trimmed(set_aside, 2));
         let hint = format!(
             "lower it, or let the cell decide alone: budgets reserve {set_aside}, which cannot fund work that \
                 another body has a say in"

@@ -1,9 +1,10 @@
 //! Finds overloaded teams, meetings and stages.
 
+use super::meets_path;
 use super::pilot::{FEWEST, Observations, StageSample};
 use super::stage_context::StageContext;
-use super::{meets_path, percent};
 use crate::scenario::{Document, Problem, Scenario};
+use folkmoot_base::format::percent;
 use folkmoot_base::math;
 use folkmoot_base::units::BodyId;
 

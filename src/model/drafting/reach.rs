@@ -4,6 +4,7 @@
 use super::pilot::{Observations, Pilot};
 use crate::control::{CostBand, bands};
 use crate::scenario::{Kind, Scenario, Source};
+use folkmoot_base::format::exact_money;
 use folkmoot_base::rules::quorum::least;
 use folkmoot_base::rules::route::{self, Ending, Next, Route, Stage, Step};
 use folkmoot_base::rules::{Asks, Defect, Facts, Flaw, Side, Verdict};
@@ -44,7 +45,11 @@ pub fn defects(scenario: &Scenario, trial: &Observations, pilot: &mut Pilot) -> 
             bands(&kind.route).into_iter().map(|band| (band, ways(&kind.route, band.cost()))).collect();
         for at in 0..kind.route.len() {
             let costs: Vec<CostBand> = ways.iter().filter(|(_, ways)| ways[at].is_some()).map(|(band, _)| *band).collect();
-            let defect = if costs.is_empty() { Some(cut_off(kind, at)) } else { out_of_range(&kind.route[at], &costs, &sources) };
+            let defect = if costs.is_empty() {
+                Some(cut_off(kind, at))
+            } else {
+                out_of_range(&kind.route[at], &costs, &sources, &scenario.currency)
+            };
             let defect = defect.filter(|_| !is_entered(id, StageId::at(at)));
             let all = [defect, idle_limit(&kind.route[at], &costs), idle_no(&kind.route, StageId::at(at), &costs)];
             found.extend(all.into_iter().flatten().map(|defect| defect.within(&format!("decisions.{}.route.{at}", kind.name))));
@@ -136,7 +141,7 @@ fn cut_off(Kind { route, .. }: &Kind, at: usize) -> Defect {
 }
 
 /// A stage whose own limits leave out practically all that is proposed.
-fn out_of_range(stage: &Stage, costs: &[CostBand], sources: &[&Source]) -> Option<Defect> {
+fn out_of_range(stage: &Stage, costs: &[CostBand], sources: &[&Source], currency: &str) -> Option<Defect> {
     const STEPS: u64 = 1 << 30;
     let rate = Some(sources.iter().map(|source| source.per_day).sum::<f64>()).filter(|rate| *rate > 0.0)?;
     let up_to = |limit: Money| {
@@ -163,6 +168,7 @@ fn out_of_range(stage: &Stage, costs: &[CostBand], sources: &[&Source]) -> Optio
         "stage `{}` is almost never reached: fewer than 1 in 1000 honest proposals fall within its cost limits",
         stage.name
     );
+    let median = exact_money(currency, Money(median * Money::MAJOR));
     let hint = format!("the median proposal costs {median}: {mend} and adjust the adjacent stage's limit to match");
     Some(Defect::new(Flaw::UnreachableStage, "when", message, hint))
 }

@@ -3,6 +3,7 @@
 use super::stage_context::{SeatHolder, StageContext};
 use crate::scenario::{Body, Source};
 use crate::world::World;
+use folkmoot_base::format::exact_money;
 use folkmoot_base::rules::weight::Measure;
 use folkmoot_base::rules::{Defect, Electors, Federation, Flaw, Mechanism, Next, Verdict};
 use folkmoot_base::units::{PartyId, Weight, gcd};
@@ -31,7 +32,8 @@ pub fn defects(world: &World, venue: &StageContext) -> Vec<Defect> {
     if let Mechanism::Dispute(rule) = &stage.mechanism
         && scenario.groups.iter().zip(&proposes).all(|(group, proposes)| !proposes || group.purse < rule.bond)
     {
-        let message = format!("no proposer can afford the bond of {}, so every proposal lapses", rule.bond.major());
+        let bond = exact_money(&scenario.currency, rule.bond);
+        let message = format!("no proposer can afford the bond of {bond}, so every proposal lapses");
         found.push(Defect::new(Flaw::UnheldWeight, venue.rule_path("bond"), message, "give the proposers a larger `purse`"));
     }
     let proposer = seats.iter().rposition(|(group, ..)| proposes[body.groups[*group].idx()]);
@@ -102,8 +104,8 @@ fn unheard(world: &World, venue: &StageContext, body: &Body, seats: &[SeatHolder
             "list some grounds, as in `grounds = [\"self_dealing\", \"over_budget\"]`".to_owned(),
         )
     } else if body.drawn.is_none() && blocks(poorest) && !blocks(rule.bond()) {
-        let message =
-            format!("too few members of `{}` can afford the bond of {} to block a proposal", body.name, rule.bond().major());
+        let bond = exact_money(&venue.scenario.currency, rule.bond());
+        let message = format!("too few members of `{}` can afford the bond of {bond} to block a proposal", body.name);
         (venue.rule_path("bond"), message, format!("write `bond = {}`, or give more of them a `purse`", poorest.major()))
     } else {
         return None;

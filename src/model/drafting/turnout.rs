@@ -3,8 +3,9 @@
 use super::pilot::{FEWEST, Observations, Pilot, StageSample};
 use super::stage_context::StageContext;
 use super::stage_pilot::rehearsal;
-use super::{RARE, amended, honest, percent};
+use super::{RARE, amended, honest};
 use crate::scenario::{Body, Length, Scenario, has_deadline};
+use folkmoot_base::format::percent;
 use folkmoot_base::rules::quorum::QuorumBase;
 use folkmoot_base::rules::{Asks, Defect, Flaw, Next, QuorumCheck, Stage};
 use folkmoot_base::stats::wilson;

@@ -2,6 +2,7 @@
 
 use super::file::ratio_of;
 use super::file::{Length, Rate};
+use folkmoot_base::format;
 use folkmoot_base::units::DAY_MS;
 use std::collections::BTreeMap;
 
@@ -59,7 +60,7 @@ pub fn number(text: &str) -> Option<f64> {
     }
 }
 
-/// A value as people read it: four digits of a broken number, thousands apart, a rule of one key without its brackets. What is no
+/// A value as people read it: four digits of a fractional number, thousands apart, a rule of one key without its brackets. What is no
 /// number stays as it is. Tables keep the value itself.
 pub fn shown(text: &str) -> String {
     let inside = text.strip_prefix("{ ").and_then(|text| text.strip_suffix(" }")).and_then(|text| text.split_once(" = "));
@@ -69,7 +70,7 @@ pub fn shown(text: &str) -> String {
     let end = text.find(|letter: char| !letter.is_ascii_digit() && !"._-".contains(letter)).unwrap_or(text.len());
     let (digits, rest) = text.split_at(end);
     match digits.replace('_', "").parse::<f64>() {
-        Ok(number) if number.is_finite() && !rest.starts_with(['e', 'E']) => brief(number, digits.contains('.')) + rest,
+        Ok(number) if number.is_finite() && !rest.starts_with(['e', 'E']) => four_digits(number, digits.contains('.')) + rest,
         _ => text.to_owned(),
     }
 }
@@ -82,30 +83,19 @@ pub fn all_shown(cells: &[&str]) -> Vec<String> {
     if alike { cells.iter().map(|cell| (*cell).to_owned()).collect() } else { texts }
 }
 
-fn brief(number: f64, broken: bool) -> String {
+fn four_digits(number: f64, has_decimals: bool) -> String {
     let mut places = 0;
     let mut unit = 1000.0;
-    while broken && places < 12 && number.abs() < unit && number.abs() > 0.0 {
+    while has_decimals && places < 12 && number.abs() < unit && number.abs() > 0.0 {
         places += 1;
         unit /= 10.0;
     }
-    let text = format!("{number:.places$}");
-    let text = if text.contains('.') { text.trim_end_matches('0').trim_end_matches('.') } else { &text };
-    let (whole, rest) = text.split_at(text.find('.').unwrap_or(text.len()));
-    let (sign, whole) = whole.strip_prefix('-').map_or(("", whole), |whole| ("-", whole));
-    sign.to_owned() + &thousands_apart(whole, '\u{a0}') + rest
+    format::trimmed(number, places).replace(' ', "\u{a0}")
 }
 
 /// Digits in groups of three.
 pub fn thousands_apart(digits: &str, space: char) -> String {
-    let mut apart = String::new();
-    for (idx, digit) in digits.chars().enumerate() {
-        if idx > 0 && (digits.len() - idx).is_multiple_of(3) {
-            apart.push(space);
-        }
-        apart.push(digit);
-    }
-    apart
+    format::group_digits(digits, space)
 }
 
 #[cfg(test)]

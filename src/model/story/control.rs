@@ -3,7 +3,7 @@
 use super::Names;
 use super::words::{joined, list};
 use crate::control::{Coalitions, Control, Procedure};
-use crate::scenario::{Scenario, thousands_apart};
+use crate::scenario::Scenario;
 use folkmoot_base::power::Compound;
 use folkmoot_base::rules::weight::Basis;
 use folkmoot_base::text::{self, capital, is_plural};
@@ -158,5 +158,5 @@ fn is_numbered(scenario: &Scenario, party: PartyId) -> bool {
 }
 
 fn number(n: usize) -> String {
-    if n < 1000 { text::count(n as u32) } else { thousands_apart(&n.to_string(), ',') }
+    text::count(n as u32)
 }

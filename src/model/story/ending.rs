@@ -4,6 +4,7 @@ use super::tally::Tally;
 use super::weight::WeightWords;
 use super::words::{after, count, counted, people};
 use crate::scenario::Scenario;
+use folkmoot_base::format;
 use folkmoot_base::rules::choice::Says;
 use folkmoot_base::rules::route::{Ending, Stage};
 use folkmoot_base::rules::{Asks, Count, Facts, Opening};
@@ -24,7 +25,7 @@ pub fn announced(stage: &Stage, body: Option<&str>, now: Tick, clock: Clock) -> 
 
 /// A number of heads: in words where the body is small.
 pub(super) fn heads(tally: &Tally, n: u32) -> String {
-    if tally.electorate.seats > IN_WORDS { n.to_string() } else { people(n) }
+    if tally.electorate.seats > IN_WORDS { format::count(n) } else { people(n) }
 }
 
 /// What was done in a stage, in the past tense.

@@ -5,9 +5,10 @@
 
 use crate::scenario::{Body, Group, Scenario, Source};
 use crate::world::World;
+use folkmoot_base::format;
 use folkmoot_base::rules::route::Stage;
 use folkmoot_base::text;
-use folkmoot_base::units::{BodyId, GroupId, PartyId, ProposalId, StageId};
+use folkmoot_base::units::{BodyId, GroupId, Money, PartyId, ProposalId, StageId};
 
 /// The names of a scenario.
 #[derive(Clone)]
@@ -39,6 +40,11 @@ impl<'s> Names<'s> {
         let in_group =
             |group: &Group| (0..group.count).find(|place| is_it(group.name_of(*place))).map(|place| group.first.0 + place);
         self.scenario.groups.iter().find_map(in_group).map(PartyId)
+    }
+
+    /// Formats an amount in the scenario's currency.
+    pub(super) fn money(&self, amount: Money) -> String {
+        format::money(&self.scenario.currency, amount)
     }
 
     /// A group.

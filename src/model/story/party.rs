@@ -1,7 +1,7 @@
 //! Narrates one member's actions, by day and in total.
 
 use super::sentence::Scene;
-use super::words::{self, counted, money};
+use super::words::{self, counted};
 use crate::event::{Ballot, Event};
 use folkmoot_base::units::{Money, PartyId, ProposalId};
 
@@ -57,8 +57,8 @@ impl Deeds {
         let satisfaction = parties.satisfaction()[party.idx()];
         lines.push(format!("It submitted {brought}; it {there}, with a satisfaction of {satisfaction:.2}."));
         if let Some(row) = scene.world.treasury().funders().iter().find(|row| row.party == party) {
-            let (paid, back) = (money(row.paid_in), money(took_along));
-            lines.push(format!("Of {} pledged it paid in {paid} and took back {back}.", money(row.pledged)));
+            let [pledged, paid, back] = [row.pledged, row.paid_in, took_along].map(|amount| scene.names.money(amount));
+            lines.push(format!("Of {pledged} pledged it paid in {paid} and took back {back}."));
         }
         lines
     }
@@ -93,15 +93,17 @@ pub fn lines(scene: &Scene, party: PartyId, events: &[Event]) -> Vec<String> {
             Event::GaveNotice(_, reason) => said.push(format!("gives notice: {}", words::reason(reason))),
             Event::TookBack(_) => said.push("withdraws its notice".to_owned()),
             Event::Left(_, reason, amount) => {
-                said.push(format!("leaves with {}: {}", money(amount), words::reason(reason)));
+                said.push(format!("leaves with {}: {}", scene.names.money(amount), words::reason(reason)));
             }
             Event::Skipped(_) => said.push("withholds a payment that is due".to_owned()),
             Event::Drawn(..) => said.push(format!("is drawn for {about}")),
             Event::Warned(..) => said.push(format!("warns others that money from {about} would be diverted")),
             Event::Elected(_, body) => said.push(format!("is elected to {}", scene.names.body(body))),
             Event::Decisive(..) => said.push(format!("is decisive for {about}")),
-            Event::Staked(_, _, amount) => said.push(format!("stakes {} on {about}", money(amount))),
-            Event::PaidBack(_, _, amount) => said.push(format!("is paid {} for what it staked on {about}", money(amount))),
+            Event::Staked(_, _, amount) => said.push(format!("stakes {} on {about}", scene.names.money(amount))),
+            Event::PaidBack(_, _, amount) => {
+                said.push(format!("is paid {} for what it staked on {about}", scene.names.money(amount)))
+            }
             // What it read and voted is told above.
             _ => {}
         }

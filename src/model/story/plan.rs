@@ -1,8 +1,9 @@
 //! Describes the adversary's plan, using each move's own text.
 
-use super::words::{count, money, weight};
+use super::words::{count, weight};
 use crate::attack::{Move, Wording};
 use crate::scenario::Scenario;
+use folkmoot_base::format;
 
 /// Who the insiders are, and what each move does; `None` where nobody attacks.
 pub fn plan_in_words(scenario: &Scenario) -> Option<(String, Vec<String>)> {
@@ -21,7 +22,7 @@ pub fn plan_in_words(scenario: &Scenario) -> Option<(String, Vec<String>)> {
         ""
     };
     let wording = Wording {
-        money: &|amount| format!("{}{}", scenario.currency, money(amount)),
+        money: &|amount| format::money(&scenario.currency, amount),
         votes: &|tokens| weight(tokens, scenario.per_token),
         called: &|name| scenario.called(name),
     };

@@ -1,7 +1,8 @@
 //! Summarises how most of the money is decided, for somebody who votes on a rule set.
 
-use super::words::{count, counted, length, list, money, weight};
-use crate::scenario::{Meetings, Scenario, Source, thousands_apart};
+use super::words::{count, counted, length, list, weight};
+use crate::scenario::{Meetings, Scenario, Source};
+use folkmoot_base::format;
 use folkmoot_base::rules::route::{Decider, Next, Stage};
 use folkmoot_base::rules::weight::Basis;
 use folkmoot_base::rules::{Article, Asks};
@@ -49,7 +50,7 @@ pub fn members(scenario: &Scenario, body: BodyId) -> String {
     let name = scenario.called(&body.name);
     let all = so_many(&name, n);
     match (body.drawn, &body.elected) {
-        (Some(drawn), _) => format!("{} drawn from {all}", heads(drawn.min(n))),
+        (Some(drawn), _) => format!("{} drawn from {all}", count(drawn.min(n))),
         (None, Some(elected)) => so_many(&format!("elected {name}"), elected.seats.min(n)),
         (None, None) => all,
     }
@@ -59,33 +60,24 @@ pub fn members(scenario: &Scenario, body: BodyId) -> String {
 pub(super) fn so_many(name: &str, n: u32) -> String {
     match n {
         1 => format!("the {name}"),
-        n if is_plural(name) => format!("the {} {name}", heads(n)),
-        n => format!("the {name} of {}", heads(n)),
+        n if is_plural(name) => format!("the {} {name}", count(n)),
+        n => format!("the {name} of {}", count(n)),
     }
 }
 
-/// `six`, `2,001`.
-pub(super) fn heads(n: u32) -> String {
-    if n < 1000 { count(n) } else { thousands_apart(&n.to_string(), ',') }
-}
-
-/// `1 vote`, `1,200.5 tokens`.
+/// `1 vote`, `1 200.5 tokens`.
 pub(super) fn units(amount: f64, unit: &str) -> String {
-    let digits = format!("{amount:.6}");
-    let (whole, rest) = digits.split_once('.').unwrap_or((&digits, ""));
-    let number = format!("{}.{}", thousands_apart(whole, ','), rest.trim_end_matches('0'));
-    format!("{} {unit}{}", number.trim_end_matches('.'), if number == "1." { "" } else { "s" })
-}
-
-fn amount(scenario: &Scenario, amount: Money) -> String {
-    format!("{}{}", scenario.currency, money(amount).replace(' ', ","))
+    let number = format::trimmed(amount, 6);
+    format!("{number} {unit}{}", if number == "1" { "" } else { "s" })
 }
 
 fn sentence(scenario: &Scenario, route: &[Stage], stage: &Stage, who: &str, comes_after: bool) -> String {
     let from = match (stage.guard.cost_above.filter(|above| *above > Money(0)), stage.guard.cost_at_most) {
-        (Some(above), Some(most)) => format!("from {} to {} ", amount(scenario, above), amount(scenario, most)),
-        (Some(above), None) => format!("above {} ", amount(scenario, above)),
-        (None, Some(most)) => format!("up to {} ", amount(scenario, most)),
+        (Some(above), Some(most)) => {
+            format!("from {} to {} ", format::money(&scenario.currency, above), format::money(&scenario.currency, most))
+        }
+        (Some(above), None) => format!("above {} ", format::money(&scenario.currency, above)),
+        (None, Some(most)) => format!("up to {} ", format::money(&scenario.currency, most)),
         (None, None) => String::new(),
     };
     let from = match (comes_after, from.trim_end()) {
@@ -144,7 +136,7 @@ fn otherwise(scenario: &Scenario, route: &[Stage], stage: &Stage) -> String {
 /// What the stage asks of whom, and what it takes to block.
 pub(super) fn article(scenario: &Scenario, stage: &Stage, who: &str, on: &str) -> (String, Option<String>) {
     let time = |ticks| length(scenario.clock, ticks);
-    let money = |money| amount(scenario, money);
+    let money = |money| format::money(&scenario.currency, money);
     let body = if let Decider::Body(body) = stage.decider { Some(body) } else { None };
     let meets = body.and_then(|body| scenario.bodies[body.idx()].meets.as_ref()).filter(|_| stage.at_meeting);
     let meeting = meets.map_or_else(String::new, |meets| format!(" at {}", meeting(scenario, meets, stage.decider)));

@@ -7,7 +7,7 @@ use super::ending;
 use super::moment::Moment;
 use super::names::Names;
 use super::tally::Tally;
-use super::words::{self, after, count, counted, few, money};
+use super::words::{self, after, count, counted, few};
 use crate::event::{Ballot, Event, Outcome};
 use crate::scenario::Pays;
 use crate::world::World;
@@ -31,6 +31,7 @@ impl Scene<'_> {
         let who = few(&self.names.parties(&moment.parties), "member");
         // A verb in the present tense has an `s` for one and none for many.
         let (s, are) = if moment.parties.len() == 1 { ("s", "is") } else { ("", "are") };
+        let money = |amount| self.names.money(amount);
         match moment.event {
             Event::KeptBack(source) => self.kept_back(source, moment.times),
             Event::Submitted(p) => self.submitted(p),
@@ -123,15 +124,15 @@ impl Scene<'_> {
             _ => self.names.party(table.proposer()[at]),
         };
         let what = match source.pays {
-            Pays::Work(_) | Pays::AtOnce => format!("asks for {}", money(table.cost()[at])),
-            Pays::Budgets => format!("asks for budgets of {}", money(table.cost()[at])),
+            Pays::Work(_) | Pays::AtOnce => format!("asks for {}", self.names.money(table.cost()[at])),
+            Pays::Budgets => format!("asks for budgets of {}", self.names.money(table.cost()[at])),
             Pays::Nothing => "makes a proposal".to_owned(),
         };
         let name = self.names.proposal(self.world, p);
         if table.adversary()[at] {
             let hollow = match table.diverted()[at] {
                 Money(0) => "; it only uses up attention".to_owned(),
-                part => format!(", of which {} would be diverted", money(part)),
+                part => format!(", of which {} would be diverted", self.names.money(part)),
             };
             return format!("the adversary, through {who}, {what}{hollow} ({name}, {})", self.worth(p));
         }

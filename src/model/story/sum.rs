@@ -2,7 +2,7 @@
 
 use super::names::Names;
 use super::sentence::Scene;
-use super::words::{self, after, counted, money};
+use super::words::{self, after, counted};
 use crate::event::Outcome;
 use crate::world::World;
 use folkmoot_base::units::{ProposalId, Tick};
@@ -52,14 +52,14 @@ pub fn of_run(scene: &Scene) -> Vec<String> {
             if n(&|row| !settled(row)) > 0 { " (counting, as the metrics do, only those with time to be decided)" } else { "" },
         ),
     ];
-    lines.extend(of_money(world));
+    lines.extend(of_money(scene.names, world));
     lines
 }
 
-fn of_money(world: &World) -> Option<String> {
+fn of_money(names: &Names, world: &World) -> Option<String> {
     let pool = world.treasury();
     let all = [pool.paid_in(), pool.free() + pool.budgeted(), pool.committed(), pool.spent(), pool.diverted(), pool.returned()];
-    let [paid_in, free, committed, spent, diverted, returned] = all.map(money);
+    let [paid_in, free, committed, spent, diverted, returned] = all.map(|amount| names.money(amount));
     pool.is_limited().then(|| {
         format!(
             "Money: {paid_in} paid in; {spent} spent, {committed} committed to work, {diverted} diverted, {returned} refunded, \
@@ -116,7 +116,7 @@ pub fn about(names: &Names, world: &World, p: ProposalId) -> String {
     format!(
         "A decision of kind {kind}, proposed by {}; cost {}, risk {:.2}{revised}.",
         names.party(table.proposer()[at]),
-        money(table.cost()[at]),
+        names.money(table.cost()[at]),
         table.risk()[at],
     )
 }

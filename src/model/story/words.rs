@@ -2,7 +2,7 @@
 
 use crate::event::Outcome;
 use crate::event::{Means, Reason};
-use crate::scenario::thousands_apart;
+use folkmoot_base::format;
 use folkmoot_base::rules::choice::Mark;
 use folkmoot_base::rules::dual_governance::machine::State;
 use folkmoot_base::rules::optimistic::Ground;
@@ -36,24 +36,18 @@ pub fn protest(state: State) -> &'static str {
 
 /// An amount in major units with thousands apart: `18 000`; below a hundred with its hundredths.
 pub fn money(amount: Money) -> String {
-    let (whole, rest) = (amount.0 / Money::MAJOR, amount.0 % Money::MAJOR);
-    if whole < 100 && rest > 0 {
-        return format!("{whole}.{rest:02}");
-    }
-    let digits = (whole + u64::from(2 * rest >= Money::MAJOR)).to_string();
-    thousands_apart(&digits, ' ')
+    format::money("", amount)
 }
 
-/// An amount as a rule states it, to the hundredth: `€499,999.99`.
+/// An amount as a rule states it, to the hundredth: `€499 999.99`.
 pub fn exact_money(currency: &str, amount: Money) -> String {
-    let (whole, rest) = (thousands_apart(&(amount.0 / Money::MAJOR).to_string(), ','), amount.0 % Money::MAJOR);
-    if rest > 0 { format!("{currency}{whole}.{rest:02}") } else { format!("{currency}{whole}") }
+    format::exact_money(currency, amount)
 }
 
 /// Votes of so many units with thousands apart; below a hundred with the digits that they need.
 pub fn weight(weight: Weight, per_vote: f64) -> String {
     let votes = weight.0 as f64 / per_vote;
-    if votes < 100.0 { number(votes) } else { thousands_apart(&format!("{votes:.0}"), ' ') }
+    format::trimmed(votes, if votes < 100.0 { 2 } else { 0 })
 }
 
 /// `nobody`, or a count.
@@ -72,7 +66,7 @@ pub fn times(n: u32) -> String {
 
 /// A length of time.
 pub fn length(clock: Clock, length: Ticks) -> String {
-    let days = number(clock.days(length));
+    let days = format::trimmed(clock.days(length), 2);
     let s = if days == "1" { "" } else { "s" };
     format!("{days} day{s}")
 }

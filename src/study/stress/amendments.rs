@@ -1,12 +1,13 @@
 //! Candidate rule changes: every number of a route halved and doubled, and missing safeguards. Each is an edit of the scenario,
 //! dropped if it is invalid or if `check` would warn of it without a run.
 
+use folkmoot_base::format;
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::rules::{Asks, Flaw};
 use folkmoot_base::units::Money;
 use folkmoot_model::drafting;
 use folkmoot_model::scenario::{Body, BodyKind, InsidersFile, Kind, NONE, Pays, Scenario, knobs};
-use folkmoot_model::story::words::{count, list, money};
+use folkmoot_model::story::words::{count, list};
 use serde::Serialize;
 
 /// A change of the rules.
@@ -202,13 +203,8 @@ fn of_stages(scenario: &Scenario, kind: &Kind, reach: Reach) -> Vec<Amendment> {
                 .map(|stage| [("when.cost_above", stage.guard.cost_above), ("when.cost_at_most", stage.guard.cost_at_most)]);
             let places =
                 guards.enumerate().flat_map(|(at, keys)| keys.map(|(key, own)| (own == Some(limit)).then(|| path(at, key))));
-            let words = format!(
-                "the {} stage applies above {2}{} instead of {2}{3}",
-                scenario.called(&stage.name),
-                money(new),
-                scenario.currency,
-                money(limit)
-            );
+            let [after, before] = [new, limit].map(|amount| format::money(&scenario.currency, amount));
+            let words = format!("the {} stage applies above {after} instead of {before}", scenario.called(&stage.name));
             drafts.push(Amendment { words, edits: places.flatten().map(|path| (path, new.major().to_string())).collect() });
         }
     }

@@ -6,6 +6,7 @@ use crate::cli::trace_text::wrapped;
 use crate::experiment::tornado::{Outcome, Swing, SwingEnd};
 use crate::metrics::Unit;
 use crate::stats::Interval;
+use folkmoot_base::format;
 
 /// Bars that are listed of each outcome.
 const LISTED: usize = 12;
@@ -73,8 +74,7 @@ pub fn sentence(report: &Report, outcome: &Outcome) -> String {
 }
 
 fn signed(unit: Unit, number: f64) -> String {
-    let text = value(unit, number);
-    if number > 0.0 { format!("+{text}") } else { text }
+    format::signed(&value(unit, number))
 }
 
 fn table(report: &Report, outcome: &Outcome) -> String {

@@ -1,6 +1,7 @@
 //! Finds gaps and overlaps between cost limits.
 
 use crate::scenario::{Kind, Scenario, Source};
+use folkmoot_base::format::exact_money;
 use folkmoot_base::rules::route::{self, Ending, Guard, Route, Stage, Step};
 use folkmoot_base::rules::{Asks, Defect, Flaw};
 use folkmoot_base::units::Money;
@@ -32,9 +33,9 @@ impl Scenario {
                 let is_hole = below.is_some_and(has_more) && ways.get(at + 1).map_or(is_open_above, has_more);
                 let asks = |source: &Source| source.kind.idx() == idx && self.may_ask(source, above, *up_to);
                 // Beside an overlap the right number of stages looks like too few.
-                let is_hole = is_thorough && is_hole && (stages.is_empty() || kind.overlaps().is_empty());
+                let is_hole = is_thorough && is_hole && (stages.is_empty() || kind.overlaps(&self.currency).is_empty());
                 if is_hole || stages.is_empty() && self.sources.iter().any(asks) {
-                    found.push(gap(kind, above, *up_to, stages.is_empty()));
+                    found.push(gap(kind, &self.currency, above, *up_to, stages.is_empty()));
                 }
             }
         }
@@ -53,7 +54,7 @@ impl Scenario {
 impl Kind {
     /// Stages that take over from another, and begin before that ends. One that adds its say to another's is no such, and nor are
     /// two whose limits each meet those of a third.
-    pub(crate) fn overlaps(&self) -> Vec<Defect> {
+    pub(crate) fn overlaps(&self, currency: &str) -> Vec<Defect> {
         let route = &self.route;
         let begins_at = |limit| route.iter().any(|stage| stage.guard.cost_above == Some(limit));
         let ends_at = |limit| route.iter().any(|stage| stage.guard.cost_at_most == Some(limit));
@@ -67,7 +68,7 @@ impl Kind {
                 floor >= lower.guard.cost_above && cost_at_most.unwrap_or(NO_LIMIT) > top && is_loose
             };
             let at = *stages.iter().find(takes_over).filter(|_| stages.contains(&idx))?;
-            let (upper, costs) = (&route[at].name, costs(route[at].guard.cost_above, top));
+            let (upper, costs) = (&route[at].name, costs(currency, route[at].guard.cost_above, top));
             let message = format!("limits overlap: a proposal that costs {costs} needs both `{}` and `{upper}`", lower.name);
             let hint = format!(
                 "if one is enough, write `cost_above = {}` here, or lower the upper limit of `{}`",
@@ -80,11 +81,11 @@ impl Kind {
     }
 }
 
-fn gap(Kind { name, route, .. }: &Kind, above: Option<Money>, up_to: Money, is_undecided: bool) -> Defect {
+fn gap(Kind { name, route, .. }: &Kind, currency: &str, above: Option<Money>, up_to: Money, is_undecided: bool) -> Defect {
     let borders =
         |stage: &Stage| if above.is_some() { stage.guard.cost_at_most == above } else { stage.guard.cost_above == Some(up_to) };
     let place = route.iter().position(borders).unwrap_or_default();
-    let costs = costs(above, up_to);
+    let costs = costs(currency, above, up_to);
     let message = match is_undecided {
         true => format!("`{name}` accepts a proposal that costs {costs} without a decision"),
         false if up_to == NO_LIMIT => format!("a proposal that costs {costs} passes fewer stages than a slightly cheaper one"),
@@ -100,9 +101,9 @@ fn gap(Kind { name, route, .. }: &Kind, above: Option<Money>, up_to: Money, is_u
 }
 
 /// `more than 10 and up to 20`.
-fn costs(above: Option<Money>, up_to: Money) -> String {
-    let above = above.map(|above| format!("more than {}", above.major()));
-    let up_to = (up_to < NO_LIMIT).then(|| format!("up to {}", up_to.major()));
+fn costs(currency: &str, above: Option<Money>, up_to: Money) -> String {
+    let above = above.map(|above| format!("more than {}", exact_money(currency, above)));
+    let up_to = (up_to < NO_LIMIT).then(|| format!("up to {}", exact_money(currency, up_to)));
     [above, up_to]
         .into_iter()
         .flatten()

@@ -15,6 +15,7 @@ pub use prospects::{LeadTime, Prospect, prospects};
 
 use crate::scenario::{Length, Scenario};
 use crate::story::rules::units;
+use folkmoot_base::format;
 use folkmoot_base::text::{Prose, capital, is_plural};
 use folkmoot_base::units::{BodyId, KindId, Money, Ticks, Weight};
 use serde::Serialize;
@@ -100,7 +101,7 @@ impl TextRenderer<'_> {
     }
 
     fn money(&self, amount: Money) -> String {
-        super::words::exact_money(&self.scenario.currency, amount)
+        format::exact_money(&self.scenario.currency, amount)
     }
 
     fn major(&self, amount: f64) -> String {

@@ -2,8 +2,9 @@
 
 use super::{Chapter, TextRenderer, units};
 use crate::scenario::{Distribution, Group, Meetings, Member};
-use crate::story::rules::{heads, so_many};
+use crate::story::rules::so_many;
 use crate::story::words::list;
+use folkmoot_base::text::count;
 use folkmoot_base::text::{Prose, at_least, counted, exact_part, is_plural};
 use folkmoot_base::units::BodyId;
 
@@ -30,7 +31,7 @@ impl TextRenderer<'_> {
     fn group(&self, group: usize) -> String {
         match (self.scenario.people(group), self.scenario.groups[group].count) {
             (name, n) if n == 1 || is_plural(&name) || name.ends_with("team") => so_many(&name, n),
-            (name, n) => format!("the {} {name} members", heads(n)),
+            (name, n) => format!("the {} {name} members", count(n)),
         }
     }
 
@@ -97,7 +98,7 @@ impl TextRenderer<'_> {
         Prose::of(seats)
             .and_any(body.federation.as_ref().map(|federation| federation.provision(&groups)))
             .then(body.elected.as_ref().map(|election| election.provisions(&self.the(election.by), &|length| self.time(length))))
-            .and_any(body.drawn.map(|seats| format!("for each request, {} of them must be drawn by lot to decide", heads(seats))))
+            .and_any(body.drawn.map(|seats| format!("for each request, {} of them must be drawn by lot to decide", count(seats))))
             .then(
                 body.meets
                     .as_ref()
@@ -116,5 +117,5 @@ impl TextRenderer<'_> {
 }
 
 fn headcount(n: u32) -> String {
-    format!("{} member{}", heads(n), if n == 1 { "" } else { "s" })
+    format!("{} member{}", count(n), if n == 1 { "" } else { "s" })
 }

@@ -2,10 +2,11 @@
 
 use super::{Chapter, TextRenderer, units};
 use crate::scenario::Pays;
-use crate::story::rules::{heads, so_many};
+use crate::story::rules::so_many;
 use crate::story::words::{decisions, ground, joined, list, times};
 use folkmoot_base::rules::route::{Decider, Ending, Judge, Next, Stage};
 use folkmoot_base::rules::{Article, Asks};
+use folkmoot_base::text::count;
 use folkmoot_base::text::{Prose, counted, is_plural};
 use folkmoot_base::units::{BodyId, KindId, Money, Weight};
 
@@ -130,7 +131,7 @@ impl TextRenderer<'_> {
         let Decider::Body(id) = stage.decider else { return ("the proposer's own team".to_owned(), 0) };
         let body = &self.scenario.bodies[id.idx()];
         let (name, seats) = (self.name(id), body.seats(&self.scenario.groups));
-        let (n, s) = if seats == 1 { (String::new(), "") } else { (heads(seats) + " ", "s") };
+        let (n, s) = if seats == 1 { (String::new(), "") } else { (count(seats) + " ", "s") };
         let who = match (body.drawn, &body.elected) {
             (Some(_), _) => format!("the {n}member{s} drawn from the {name}"),
             (None, Some(_)) => format!("the {n}elected member{s} of the {name}"),

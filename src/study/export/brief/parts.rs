@@ -1,18 +1,15 @@
 //! The sections of the brief's page.
 
 use super::{Alternative, Appendix, Aspect, Cell, Doubt, Episode, Handout, MOST_SETS, Power, Set, Tick};
+use folkmoot_base::format;
 use folkmoot_base::text::visible_lines;
 
 /// Text that a browser shows as it is, whatever stands in it.
 pub fn safe(text: &str) -> String {
     let shown = visible_lines(text);
-    shown
-        .replace('&', "&amp;")
-        .replace('<', "&lt;")
-        .replace('>', "&gt;")
-        .replace('"', "&quot;")
-        .replace('\'', "&#39;")
-        .replace(" %", "&nbsp;%")
+    let shown =
+        shown.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;").replace('\'', "&#39;");
+    format::words(&shown).iter().map(|word| word.replace(' ', "&nbsp;")).collect::<Vec<String>>().join(" ")
 }
 
 /// The sign of a rule set: they differ in shape, for whoever sees no colours.

@@ -7,6 +7,7 @@
 use super::stroke::strokes;
 use super::style::{Ink, LEADING, LineStyle, MARGIN, Type, WHITE};
 use crate::error::Error;
+use folkmoot_base::format;
 use folkmoot_base::text::{shortened, visible, visible_lines};
 use plotters::coord::Shift;
 use plotters::prelude::{
@@ -185,16 +186,12 @@ pub fn width_of(text: &str, look: Type) -> f64 {
 /// Breaks text between words into lines no wider than `width`; a word that is wider is broken too.
 pub fn wrapped(text: &str, width: f64, look: Type) -> Vec<String> {
     let mut lines: Vec<String> = Vec::new();
-    for word in shortened(&visible_lines(text), LONGEST).split_ascii_whitespace().flat_map(|word| broken(word, width, look)) {
+    let text = shortened(&visible_lines(text), LONGEST).split_ascii_whitespace().collect::<Vec<&str>>().join(" ");
+    for word in format::words(&text).into_iter().filter(|word| !word.is_empty()).flat_map(|word| broken(word, width, look)) {
         match lines.last_mut() {
             Some(line) if width_of(&format!("{line} {word}"), look) <= width => {
                 line.push(' ');
                 line.push_str(&word);
-            }
-            // A sign stays with its number.
-            Some(line) if word.starts_with('%') && line.contains(' ') => {
-                let number = line.split_off(line.rfind(' ').unwrap_or(0));
-                lines.push(format!("{} {word}", number.trim_start()));
             }
             _ => lines.push(word),
         }

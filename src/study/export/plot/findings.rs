@@ -2,15 +2,11 @@
 
 use super::Story;
 use super::number::with_places;
+use folkmoot_base::format::short;
 
 /// The last mean of a metric that has dates.
 pub fn last(story: &Story, id: &str) -> Option<f64> {
     story.series(id).iter().rev().find_map(|date| date.mean)
-}
-
-/// A number as a title needs it.
-fn short(value: f64) -> String {
-    with_places(value, if value.abs() < 9.95 && (value - value.round()).abs() > 0.05 { 1 } else { 0 })
 }
 
 /// Of a hundred.

@@ -1,11 +1,7 @@
 //! Formats numbers in plots. `Notation::PERCENT` prints shares as percentages.
 
+use folkmoot_base::format;
 use folkmoot_base::stats::Summary;
-use folkmoot_model::scenario::thousands_apart;
-
-/// Keeps the parts of a number on one line.
-const SPACE: char = '\u{a0}';
-const MINUS: char = '\u{2212}';
 
 /// How a measured value is written.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -34,20 +30,20 @@ impl Notation {
     }
 }
 
-/// A number with this many digits after the point; thousands apart, a minus sign that is one.
+/// Gives a formatted number no-break spaces and a true minus sign.
+pub fn typeset(number: &str) -> String {
+    number.replace(' ', "\u{a0}").replace('-', "\u{2212}")
+}
+
+/// Formats a number for a plot with exactly `places` decimals.
 pub fn with_places(value: f64, places: usize) -> String {
-    let text = format!("{:.places$}", value.abs());
-    let (whole, rest) = text.split_at(text.find('.').unwrap_or(text.len()));
-    let apart = thousands_apart(whole, SPACE);
-    let zero = text.chars().all(|digit| matches!(digit, '0' | '.'));
-    let sign = if value < 0.0 && !zero { MINUS.to_string() } else { String::new() };
-    format!("{sign}{apart}{rest}")
+    typeset(&format::fixed(value, places))
 }
 
 /// An amount of money, major units, in about three digits.
 pub fn amount(value: f64) -> String {
     if value.abs() >= 9.995e6 {
-        return format!("{}{SPACE}M", with_places(value / 1e6, if value.abs() < 9.995e7 { 1 } else { 0 }));
+        return format!("{}\u{a0}M", with_places(value / 1e6, if value.abs() < 9.995e7 { 1 } else { 0 }));
     }
     let mut round = 1.0;
     while value.abs() >= 1000.0 * round {

@@ -4,6 +4,7 @@ use super::axis::{Frame, Reach};
 use super::canvas::{Anchor, Canvas, width_of};
 use super::labels::shortened;
 use super::style::{BLUE, COVERS, GREY, GRID, NAME, NOTE, RED, SMALL, THICK, THIN, WHITE};
+use folkmoot_base::format;
 use folkmoot_base::stats::Summary;
 use folkmoot_model::metrics::Unit;
 
@@ -146,8 +147,7 @@ fn own_places(course: &Curve, along: Reach, wide: f64) -> Option<Vec<(f64, Strin
 
 /// A number with three digits after the point at most.
 pub fn short(number: f64) -> String {
-    let text = super::number::with_places(number, 3);
-    text.trim_end_matches('0').trim_end_matches('.').to_owned()
+    super::number::typeset(&format::trimmed(number, 3))
 }
 
 fn ribbon(canvas: &mut Canvas, course: &Curve, at: &impl Fn(f64, f64) -> (f64, f64)) {
