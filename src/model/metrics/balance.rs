@@ -54,7 +54,7 @@ pub const METRICS: &[Metric] = &[
     },
     Metric {
         id: "could_flip_share_top",
-        name: "decisions that one party could turn",
+        name: "decisions one member could reverse",
         unit: Unit::Share,
         better: Better::Neither,
         topic: Topic::Power,

@@ -43,7 +43,7 @@ pub const FAMILIES: &[Family] = &[
     },
     Family {
         id: "banzhaf_<group>",
-        name: "say of <group> by the rules (Banzhaf)",
+        name: "voting power of <group> (Banzhaf)",
         unit: Unit::Share,
         better: Better::Neither,
         topic: Topic::Power,
@@ -55,7 +55,7 @@ pub const FAMILIES: &[Family] = &[
     },
     Family {
         id: "shapley_<group>",
-        name: "say of <group> by the rules (Shapley)",
+        name: "voting power of <group> (Shapley)",
         unit: Unit::Share,
         better: Better::Neither,
         topic: Topic::Power,
@@ -67,7 +67,7 @@ pub const FAMILIES: &[Family] = &[
     },
     Family {
         id: "stage_banzhaf_<group>",
-        name: "say of <group> in the last stage (Banzhaf)",
+        name: "last-stage power of <group> (Banzhaf)",
         unit: Unit::Share,
         better: Better::Neither,
         topic: Topic::Power,
@@ -78,7 +78,7 @@ pub const FAMILIES: &[Family] = &[
     },
     Family {
         id: "decisive_share_<group>",
-        name: "decisions turned by <group>",
+        name: "decisive share of <group>",
         unit: Unit::Share,
         better: Better::Neither,
         topic: Topic::Power,

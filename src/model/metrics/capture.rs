@@ -66,7 +66,7 @@ pub const METRICS: &[Metric] = &[
     },
     Metric {
         id: "capture_cost",
-        name: "price of capture",
+        name: "cost of capture",
         unit: Unit::Money,
         better: Better::Up,
         topic: Topic::Theft,
@@ -88,7 +88,7 @@ pub const METRICS: &[Metric] = &[
     },
     Metric {
         id: "attack_cost",
-        name: "price of the attack",
+        name: "cost of the attack",
         unit: Unit::Money,
         better: Better::Up,
         topic: Topic::Theft,

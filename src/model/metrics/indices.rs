@@ -6,7 +6,7 @@ use super::{Better, Metric, Topic, Unit, Value};
 pub const METRICS: &[Metric] = &[
     Metric {
         id: "banzhaf_top",
-        name: "largest say by the rules (Banzhaf)",
+        name: "largest voting power (Banzhaf)",
         unit: Unit::Share,
         better: Better::Down,
         topic: Topic::Power,
@@ -18,7 +18,7 @@ pub const METRICS: &[Metric] = &[
     },
     Metric {
         id: "shapley_top",
-        name: "largest say by the rules (Shapley)",
+        name: "largest voting power (Shapley)",
         unit: Unit::Share,
         better: Better::Down,
         topic: Topic::Power,

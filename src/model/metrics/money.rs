@@ -22,7 +22,7 @@ pub const METRICS: &[Metric] = &[
     },
     Metric {
         id: "exit_money_share",
-        name: "share of all money that leavers took",
+        name: "share of all money withdrawn",
         unit: Unit::Share,
         better: Better::Down,
         topic: Topic::Health,

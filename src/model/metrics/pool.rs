@@ -33,7 +33,7 @@ pub const METRICS: &[Metric] = &[
     },
     Metric {
         id: "money_uncommitted",
-        name: "free money",
+        name: "uncommitted money",
         unit: Unit::Money,
         better: Better::Neither,
         topic: Topic::Health,
@@ -44,7 +44,7 @@ pub const METRICS: &[Metric] = &[
     },
     Metric {
         id: "money_committed",
-        name: "money promised to work",
+        name: "committed money",
         unit: Unit::Money,
         better: Better::Neither,
         topic: Topic::Health,
@@ -66,7 +66,7 @@ pub const METRICS: &[Metric] = &[
     },
     Metric {
         id: "money_withdrawn",
-        name: "money that leavers took",
+        name: "money withdrawn",
         unit: Unit::Money,
         better: Better::Down,
         topic: Topic::Health,

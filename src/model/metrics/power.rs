@@ -6,7 +6,7 @@ use super::{Better, Metric, Topic, Unit, Value};
 pub const METRICS: &[Metric] = &[
     Metric {
         id: "decisive_share_top",
-        name: "decisions turned by one party",
+        name: "top member's decisive share",
         unit: Unit::Share,
         better: Better::Down,
         topic: Topic::Power,

@@ -32,7 +32,7 @@ pub const METRICS: &[Metric] = &[
     },
     Metric {
         id: "harm_passed_share_adversary",
-        name: "dishonest requests paid",
+        name: "dishonest proposals paid",
         unit: Unit::Share,
         better: Better::Down,
         topic: Topic::Theft,
@@ -69,7 +69,7 @@ pub const METRICS: &[Metric] = &[
     },
     Metric {
         id: "unfunded_share",
-        name: "accepted without money",
+        name: "accepted but unfunded",
         unit: Unit::Share,
         better: Better::Down,
         topic: Topic::Errors,
@@ -149,7 +149,7 @@ pub const METRICS: &[Metric] = &[
     },
     Metric {
         id: "innovation_share",
-        name: "bold good proposals carried out",
+        name: "risky good proposals carried out",
         unit: Unit::Share,
         better: Better::Up,
         topic: Topic::Errors,

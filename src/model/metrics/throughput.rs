@@ -64,7 +64,7 @@ pub const METRICS: &[Metric] = &[
     },
     Metric {
         id: "delay_p90_days",
-        name: "wait for a decision, nine in ten",
+        name: "90th-percentile wait",
         unit: Unit::Days,
         better: Better::Down,
         topic: Topic::Speed,
@@ -86,7 +86,7 @@ pub const METRICS: &[Metric] = &[
     },
     Metric {
         id: "delay_median_censored_days",
-        name: "median wait, open ones included",
+        name: "median wait, open included",
         unit: Unit::Days,
         better: Better::Down,
         topic: Topic::Speed,
@@ -97,7 +97,7 @@ pub const METRICS: &[Metric] = &[
     },
     Metric {
         id: "delay_p90_censored_days",
-        name: "wait, nine in ten, open ones included",
+        name: "90th-percentile wait, open included",
         unit: Unit::Days,
         better: Better::Down,
         topic: Topic::Speed,
@@ -133,7 +133,7 @@ pub const METRICS: &[Metric] = &[
     },
     Metric {
         id: "lapsed_share",
-        name: "decisions that nobody took",
+        name: "lapsed proposals",
         unit: Unit::Share,
         better: Better::Down,
         topic: Topic::Speed,
