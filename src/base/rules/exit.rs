@@ -179,7 +179,7 @@ impl Exit {
                 .and(format!("it begins once members who paid in more than {} of the money have given notice", exact_part(above)))
                 .and(format!("until then a notice may{not} be taken back"))
                 .and(format!("others have {} to join, and then all of them leave", time(window)))
-                .and("no new request is taken in that time"),
+                .and("no new proposal is taken in that time"),
             (None, Ticks(0)) => Prose::of("a member may leave on the day of giving notice"),
             (None, length) => Prose::of(format!("a member may leave {} after giving notice", time(length)))
                 .and(format!("a notice may{not} be taken back")),
@@ -188,7 +188,7 @@ impl Exit {
         notice
             .and_if(self.lock_up.0 > 0, format!("nobody may give notice for {} from the start", time(self.lock_up)))
             .and_any(self.window.map(window))
-            .and_if(self.bound_by_yes, "whoever has voted for a request may not give notice until it is decided")
+            .and_if(self.bound_by_yes, "whoever has voted for a proposal may not give notice until it is decided")
     }
 
     /// What they take along, in words.
@@ -203,15 +203,15 @@ impl Exit {
             Takes::Nothing => return Prose::of("those who leave take no money along"),
             Takes::OwnUncommitted => Prose::of("those who leave take along what is left of their own contribution")
                 .and(format!("what is spent or committed is charged {charged}")),
-            Takes::ProRata => Prose::of("those who leave take along their share of the free money"),
+            Takes::ProRata => Prose::of("those who leave take along their share of the uncommitted money"),
             Takes::Deposit => Prose::of("those who leave take along all that they have paid in"),
         };
         takes.and_if(self.penalty.num > 0, format!("they forfeit {} of that claim", exact_part(self.penalty))).and(
             match self.paid {
                 PaidOut::Batch => {
-                    "if the free money falls short, the payments to all who leave on the same day are reduced in proportion"
+                    "if the uncommitted money falls short, the payments to all who leave on the same day are reduced in proportion"
                 }
-                PaidOut::FirstCome => "they are paid in the order of their notices, as long as the free money lasts",
+                PaidOut::FirstCome => "they are paid in the order of their notices, as long as the uncommitted money lasts",
             },
         )
     }

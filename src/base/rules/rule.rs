@@ -41,7 +41,7 @@ pub struct Opening<'w> {
 
 /// A rule in a constitution, in words.
 pub struct Article<'w> {
-    /// What comes before them, as the subject of a sentence: `a request above €2,000`.
+    /// What comes before them, as the subject of a sentence: `a proposal above €2 000`.
     pub what: &'w str,
     /// Who decides: `the six stakeholders`.
     pub who: &'w str,
@@ -57,7 +57,7 @@ pub struct Article<'w> {
     pub seats: u32,
     /// A length of time: `3 days`.
     pub time: &'w dyn Fn(Ticks) -> String,
-    /// An amount: `€2,000`.
+    /// An amount: `€2 000`.
     pub money: &'w dyn Fn(Money) -> String,
     /// A weight: `400 votes`.
     pub votes: &'w dyn Fn(Weight) -> String,

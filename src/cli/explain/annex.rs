@@ -60,7 +60,7 @@ impl Annex {
     /// What stands below the articles.
     pub fn markdown(&self) -> String {
         let note = "The diagram is an aid to reading; only the articles are binding.";
-        format!("\n## Annex. The route of a request\n\n{note}\n\n```mermaid\n{}```\n", mermaid(&self.routes))
+        format!("\n## Annex. The route of a proposal\n\n{note}\n\n```mermaid\n{}```\n", mermaid(&self.routes))
     }
 
     /// Adds its files and its picture to an answer, and has that print what was asked for.
@@ -85,7 +85,7 @@ impl Annex {
         }
         let picture = Picture {
             title: text::title(scenario),
-            question: "Which route does a request take?".to_owned(),
+            question: "Which route does a proposal take?".to_owned(),
             note: "Steps are numbered as in the text of the rules, which has them in full.".to_owned(),
             command: &self.command,
             drawn: Chart::Routes(&self.routes),

@@ -41,7 +41,7 @@ fn in_words(Synopsis { changes, shifts, .. }: &Synopsis) -> String {
         return text + "\nThe text of the rules is identical.\n";
     }
     if shifts.is_empty() {
-        text += "\nThe best and worst decision times are unchanged, and so is who can pass or block a request.\n";
+        text += "\nThe best and worst decision times are unchanged, and so is who can pass or block a proposal.\n";
     }
     text += "\nWhat changes in the text\n";
     for Redline { chapter, subject, removed, added } in changes {

@@ -8,7 +8,7 @@ use crate::text::{capital, visible, width};
 use folkmoot_model::markdown::literal;
 
 const PREMISE: &str =
-    "\"Power\" assumes that everybody takes part. If some are absent, fewer may be able to pass or block a request.";
+    "\"Power\" assumes that everybody takes part. If some are absent, fewer may be able to pass or block a proposal.";
 
 /// Every chapter, and after each kind of decision what follows from its rules.
 pub fn plain(scenario: &Scenario, explanation: &Explanation) -> String {

@@ -198,7 +198,7 @@ impl Rule for Dispute {
             }
             Answers::Doubling => (
                 claim
-                    .and(format!("a member may challenge the request{meeting} by staking twice as much"))
+                    .and(format!("a member may challenge the proposal{meeting} by staking twice as much"))
                     .and("each side may answer by doubling the stake again")
                     .and(format!("the side whose stake goes unanswered for {window} prevails")),
                 "every stake but the last",

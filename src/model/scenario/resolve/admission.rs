@@ -8,7 +8,7 @@ use folkmoot_base::rules::admission::Admission;
 
 impl Resolver<'_, '_> {
     pub(super) fn admission(&mut self, path: &str, kind: &DecisionFile) -> Admission {
-        self.at_least_one(&format!("{path}.open_at_most"), "request", kind.open_at_most, "omit the key for no limit");
+        self.at_least_one(&format!("{path}.open_at_most"), "proposal", kind.open_at_most, "omit the key for no limit");
         Admission {
             brought_by: kind.brought_by.iter().map(|name| self.body_id(&format!("{path}.brought_by"), name)).collect(),
             open_at_most: kind.open_at_most,

@@ -23,14 +23,14 @@ pub struct Redline {
     pub added: Prose,
 }
 
-/// What differs for requests of one kind and size. Every pair is before and after.
+/// What differs for proposals of one kind and size. Every pair is before and after.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct Shift {
     /// What people call the kind of decision.
     pub kind: [String; 2],
     /// Their costs.
     pub band: CostBand,
-    /// The same in words, and whose requests they are where that matters.
+    /// The same in words, and whose proposals they are where that matters.
     pub costs: String,
     /// How long they take.
     pub time: [LeadTime; 2],
@@ -40,7 +40,7 @@ pub struct Shift {
     pub power: Option<Vec<PowerShift>>,
 }
 
-/// The Shapley-Shubik index of a group over the whole way of a request.
+/// The Shapley-Shubik index of a group over the whole way of a proposal.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct PowerShift {
     /// What people call the group.
@@ -106,7 +106,7 @@ fn matched<T, K: PartialEq>([old, new]: [&[T]; 2], key: impl Fn(&T) -> K) -> Vec
     kept.chain(new.iter().filter(|one| old.iter().all(|other| key(other) != key(one))).map(|one| [None, Some(one)])).collect()
 }
 
-/// One for each kind and size of request whose time or power differs.
+/// One for each kind and size of proposal whose time or power differs.
 pub fn shifts(scenarios: [&Scenario; 2]) -> Vec<Shift> {
     let procedures = scenarios.map(procedures);
     let mut found = Vec::new();
@@ -127,7 +127,7 @@ pub fn shifts(scenarios: [&Scenario; 2]) -> Vec<Shift> {
     found
 }
 
-/// Kinds of the same name, or that decide on the same stream of requests; failing that, those that decide on most money.
+/// Kinds of the same name, or that decide on the same stream of proposals; failing that, those that decide on most money.
 fn counterparts([before, after]: [&Scenario; 2]) -> Vec<[KindId; 2]> {
     let namesake = |at: usize| after.kinds.iter().position(|kind| kind.name == before.kinds[at].name).map(|other| [at, other]);
     let streams = matched([&before.sources, &after.sources], |source| source.name.clone());
@@ -144,7 +144,7 @@ fn counterparts([before, after]: [&Scenario; 2]) -> Vec<[KindId; 2]> {
 
 fn shift(scenarios: [&Scenario; 2], kinds: [KindId; 2], band: CostBand, ways: [Option<&Procedure>; 2]) -> Shift {
     let clerks = scenarios.map(|scenario| TextRenderer { scenario });
-    let team = (0..2).find_map(|side| Some(format!(", for a request from {}", clerks[side].the(ways[side]?.own?))));
+    let team = (0..2).find_map(|side| Some(format!(", for a proposal from {}", clerks[side].the(ways[side]?.own?))));
     let indices = |side: usize| {
         let (scenario, shares) = (scenarios[side], ways[side]?.by_group(scenarios[side])?);
         Some(

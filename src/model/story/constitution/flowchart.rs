@@ -15,7 +15,7 @@ use std::collections::BTreeMap;
 /// The way of one kind of decision.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Flowchart {
-    /// The request, then each stage in the order of the route, then acceptance.
+    /// The proposal, then each stage in the order of the route, then acceptance.
     pub stations: Vec<Station>,
 }
 
@@ -94,10 +94,10 @@ impl TextRenderer<'_> {
             let stage = idx.checked_sub(1).and_then(|at| route.get(at));
             let title = match stage {
                 Some(stage) => format!("{idx}. {}", capital(&self.scenario.called(&stage.name))),
-                None if idx == 0 => format!("Request: {}", self.scenario.called(name)),
+                None if idx == 0 => format!("Proposal: {}", self.scenario.called(name)),
                 None => "Accepted".to_owned(),
             };
-            let idle = if outlets.is_empty() { " No request reaches this step." } else { "" };
+            let idle = if outlets.is_empty() { " No proposal reaches this step." } else { "" };
             let text = stage.map_or_else(String::new, |stage| self.gist(stage) + idle);
             Station { title, text, arrows: self.arrows(idx, stage, outlets, &tops) }
         };

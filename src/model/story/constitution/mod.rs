@@ -77,7 +77,7 @@ impl TextRenderer<'_> {
         let time = |length: u64| self.time(Ticks(u32::try_from(length).unwrap_or(u32::MAX)));
         let who = Prose::of(format!("{} may protest", self.any_of(protest.body))).then(protest.weighting.provisions());
         let rule = who.then(protest.config.provisions(protest.rage_quit.0.into(), &time));
-        Some(rule.and("a request is held back only at a step that says so"))
+        Some(rule.and("a proposal is held back only at a step that says so"))
     }
 
     /// `stakeholders`, `research team`.

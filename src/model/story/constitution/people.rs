@@ -93,12 +93,14 @@ impl TextRenderer<'_> {
         };
         let budget = scenario.cells.iter().find(|cell| cell.body == id).and_then(|cell| cell.budget).map(|budget| {
             Prose::of(format!("its budget is topped up to {} every {}", self.money(budget.amount), budget.every))
-                .and("what it decides alone is paid from that budget if it fits, and otherwise from the free money")
+                .and("what it decides alone is paid from that budget if it fits, and otherwise from the uncommitted money")
         });
         Prose::of(seats)
             .and_any(body.federation.as_ref().map(|federation| federation.provision(&groups)))
             .then(body.elected.as_ref().map(|election| election.provisions(&self.the(election.by), &|length| self.time(length))))
-            .and_any(body.drawn.map(|seats| format!("for each request, {} of them must be drawn by lot to decide", count(seats))))
+            .and_any(
+                body.drawn.map(|seats| format!("for each proposal, {} of them must be drawn by lot to decide", count(seats))),
+            )
             .then(
                 body.meets
                     .as_ref()

@@ -10,14 +10,14 @@ use folkmoot_base::text::Prose;
 use folkmoot_base::units::{KindId, Money, Ticks};
 use serde::Serialize;
 
-/// What requests of one kind and size can expect.
+/// What proposals of one kind and size can expect.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct Prospect {
     /// The kind of decision, by its name in the file.
     pub kind: String,
     /// Their costs.
     pub band: CostBand,
-    /// The same in words: `above €2,000`, `for any amount`.
+    /// The same in words: `above €2 000`, `for any amount`.
     pub costs: String,
     /// How long they take.
     pub time: LeadTime,
@@ -55,7 +55,7 @@ pub fn prospects(scenario: &Scenario) -> Vec<Prospect> {
 
 impl TextRenderer<'_> {
     pub(super) fn band(&self, kind: KindId, band: CostBand) -> String {
-        let any = if self.scenario.kinds[kind.idx()].moves_money { "for any amount" } else { "for any request" };
+        let any = if self.scenario.kinds[kind.idx()].moves_money { "for any amount" } else { "for any proposal" };
         self.costs(band.above, band.at_most).unwrap_or_else(|| any.to_owned())
     }
 
@@ -64,7 +64,7 @@ impl TextRenderer<'_> {
         let example = procedure
             .own
             .filter(|_| has_peers && procedure.proposer.is_none())
-            .map(|own| format!("Take a request from {}. ", self.the(own)));
+            .map(|own| format!("Take a proposal from {}. ", self.the(own)));
         example.unwrap_or_default() + &sentences(self.scenario, procedure)
     }
 
@@ -79,14 +79,14 @@ impl TextRenderer<'_> {
             _ => format!("{word} {}", length(clock, time)),
         };
         let soonest = Prose::of(match best {
-            None => "the time limits do not allow any request to be accepted".to_owned(),
-            Some(Ticks(0)) => "at best a request is accepted on the day it is made".to_owned(),
-            Some(best) => format!("at best a request is accepted {}", when("after", best)),
+            None => "the time limits do not allow any proposal to be accepted".to_owned(),
+            Some(Ticks(0)) => "at best a proposal is accepted on the day it is made".to_owned(),
+            Some(best) => format!("at best a proposal is accepted {}", when("after", best)),
         });
         let recesses: Vec<String> = recesses.into_iter().map(|recess| self.time(recess)).collect();
         let sentences = match worst {
             _ if begin(&kind.route, cost) == Step::Passed => {
-                Prose::of(format!("no step applies, so a request is accepted at once{but}"))
+                Prose::of(format!("no step applies, so a proposal is accepted at once{but}"))
             }
             Ok(worst) if !unless.is_empty() => {
                 let cost = if recesses.is_empty() {
@@ -99,7 +99,7 @@ impl TextRenderer<'_> {
                     .and(format!("but the wait has no limit if {}{cost}", joined(&unless, "or")))
             }
             Ok(worst) if best == Some(worst) => {
-                Prose::of(format!("a request that succeeds is accepted {}", when("after exactly", worst)))
+                Prose::of(format!("a proposal that succeeds is accepted {}", when("after exactly", worst)))
             }
             Ok(worst) => soonest.and(format!("at worst it is decided {}", when("after", worst))),
             Err(stage) => {

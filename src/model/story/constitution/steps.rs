@@ -14,9 +14,10 @@ impl TextRenderer<'_> {
     /// What holds for every kind of decision.
     pub(super) fn procedure(&self) -> Chapter {
         let stages = || self.scenario.kinds.iter().flat_map(|kind| &kind.route);
-        let steps = Prose::of("a request takes the steps that apply to it in order, and is accepted once it has passed them all")
-            .and("unless a step says otherwise, each member has one vote, and a request that does not pass ends there")
-            .and("what is accepted is paid from the free money, which is all that is not yet spent or committed");
+        let steps =
+            Prose::of("a proposal takes the steps that apply to it in order, and is accepted once it has passed them all")
+                .and("unless a step says otherwise, each member has one vote, and a proposal that does not pass ends there")
+                .and("what is accepted is paid from the uncommitted money, which is all that is not yet spent or promised");
         let objects = stages().any(|stage| matches!(stage.mechanism.asks(), Asks::Objection | Asks::Consent));
         let judges = Prose::of("where objections are judged, neither the proposer nor an objector is a judge")
             .and("an objection stands unless more judges dismiss it than uphold it")
@@ -44,22 +45,28 @@ impl TextRenderer<'_> {
             format!("only members of {}", joined(&bodies, "or"))
         };
         let sources = || self.scenario.sources.iter().filter(|source| source.kind == id);
-        let open = |most| format!("a member may have {} open at a time; further ones wait", counted(most, "request"));
-        let pause = |pause| format!("after a request has failed, its proposer's next one waits {}", self.time(pause));
+        let open = |most| format!("a member may have {} open at a time; further ones wait", counted(most, "proposal"));
+        let pause = |pause| format!("after a proposal has failed, its proposer's next one waits {}", self.time(pause));
         let holding =
-            |held| format!("a request needs {} behind it when it is made and when it is carried out", self.tokens(held));
+            |held| format!("a proposal needs {} behind it when it is made and when it is carried out", self.tokens(held));
         let expels = |body| {
-            format!("a request may expel {}, who then leaves with a proportional share of the free money", self.any_of(body))
+            format!(
+                "a proposal may expel {}, who then leaves with a proportional share of the uncommitted money",
+                self.any_of(body)
+            )
         };
-        Prose::of(format!("{who} may bring a request"))
-            .and_if(!kind.moves_money, "a request may not ask for money")
+        Prose::of(format!("{who} may make a proposal"))
+            .and_if(!kind.moves_money, "a proposal may not ask for money")
             .and_if(sources().any(|source| source.pays == Pays::Budgets), "it may divide money among the budgets of the teams")
             .and_any(sources().filter_map(|source| source.expels).map(expels))
             .and_any(rule.open_at_most.map(open))
             .and_any(rule.again_after.map(pause))
             .and_any(rule.holding.map(holding))
-            .and_if(rule.bars_thieves, "a member caught stealing may ask no more, and that member's open requests are void")
-            .and_if(kind.route.is_empty(), "every request is accepted as it is made")
+            .and_if(
+                rule.bars_thieves,
+                "a member caught stealing may make no more proposals, and that member's open proposals are void",
+            )
+            .and_if(kind.route.is_empty(), "every proposal is accepted as it is made")
     }
 
     fn step(&self, kind: KindId, at: usize) -> Prose {
@@ -79,13 +86,13 @@ impl TextRenderer<'_> {
             votes: &|weight: Weight| units(weight.0 as f64 / self.scenario.per_vote(stage), "vote"),
         };
         let passes = if rule.asks() == Asks::Nothing { "it has waited that long" } else { "it passes" };
-        let queue = |most| format!("this step takes {} at a time; the others wait in order", counted(most, "request"));
-        let pace = |period| format!("one request enters this step every {}; the others wait in order", self.time(period));
+        let queue = |most| format!("this step takes {} at a time; the others wait in order", counted(most, "proposal"));
+        let pace = |period| format!("one proposal enters this step every {}; the others wait in order", self.time(period));
         rule.provisions(&article)
             .then(rule.counts_weight().then(|| rule.weighting().provisions()))
             .and_if(stage.recuses_proposer, "its proposer has no say")
             .then(self.objections(kind, stage))
-            .and_any(stage.lapses_after.map(|limit| format!("a request that is still open after {} lapses", self.time(limit))))
+            .and_any(stage.lapses_after.map(|limit| format!("a proposal that is still open after {} lapses", self.time(limit))))
             .then(self.sequel(Ending::Pass, passes, stage.on_pass))
             .then(self.sequel(Ending::Block, rule.outcome(Ending::Block), stage.on_block))
             .then(self.sequel(Ending::Lapse, "it lapses", stage.on_lapse))
@@ -93,7 +100,7 @@ impl TextRenderer<'_> {
             .and_any(stage.one_per.map(pace))
     }
 
-    /// `a request above €10,000 then`.
+    /// `a proposal above €10 000 then`.
     fn subject(&self, route: &[Stage], at: usize) -> String {
         let guard = route[at].guard;
         let least = Money(guard.cost_above.map_or(0, |above| above.0.saturating_add(1)));
@@ -104,16 +111,16 @@ impl TextRenderer<'_> {
         let from: Vec<String> =
             (1_usize..).zip(route).filter(|(_, from)| refers(from)).map(|(step, _)| step.to_string()).collect();
         match (self.costs(guard.cost_above, guard.cost_at_most), follows) {
-            _ if guard.only_escalated && from.is_empty() => "a request referred here".to_owned(),
-            _ if guard.only_escalated => format!("a request referred from step {}", joined(&from, "or")),
-            (None, false) => "every request".to_owned(),
-            (None, true) => "every request then".to_owned(),
-            (Some(costs), false) => format!("a request {costs}"),
-            (Some(costs), true) => format!("a request {costs} then"),
+            _ if guard.only_escalated && from.is_empty() => "a proposal referred here".to_owned(),
+            _ if guard.only_escalated => format!("a proposal referred from step {}", joined(&from, "or")),
+            (None, false) => "every proposal".to_owned(),
+            (None, true) => "every proposal then".to_owned(),
+            (Some(costs), false) => format!("a proposal {costs}"),
+            (Some(costs), true) => format!("a proposal {costs} then"),
         }
     }
 
-    /// `above €2,000 and up to €10,000`; `None` for any cost.
+    /// `above €2 000 and up to €10 000`; `None` for any cost.
     pub(super) fn costs(&self, above: Option<Money>, at_most: Option<Money>) -> Option<String> {
         match (above, at_most) {
             (Some(Money(0)), None) => return Some("for money".to_owned()),
@@ -149,7 +156,7 @@ impl TextRenderer<'_> {
             let grounds: Vec<String> = grounds.iter().map(|one| ground(*one).to_owned()).collect();
             match grounds.is_empty() {
                 true => "no ground for an objection is admitted".to_owned(),
-                false => format!("an objection counts only on the ground that the request is {}", joined(&grounds, "or")),
+                false => format!("an objection counts only on the ground that the proposal is {}", joined(&grounds, "or")),
             }
         });
         let tests: Vec<String> = rule.tests().iter().map(|test| format!("that {}", test.provision())).collect();
@@ -173,7 +180,7 @@ impl TextRenderer<'_> {
             .and_if(rule.bond() > Money(0), bond)
     }
 
-    /// The bodies from which such requests come; where none does, those from which they may.
+    /// The bodies from which such proposals come; where none does, those from which they may.
     pub(super) fn proposers(&self, kind: KindId) -> Vec<BodyId> {
         let all = (0..self.scenario.bodies.len()).map(BodyId::at);
         let asks = |body: &BodyId| self.scenario.sources.iter().any(|source| (source.kind, source.body) == (kind, *body));
@@ -184,7 +191,7 @@ impl TextRenderer<'_> {
     /// Where an ending leads, unless that is as for all decisions.
     fn sequel(&self, ending: Ending, case: &str, next: Next) -> Option<Prose> {
         // After sentences on objections and votes, `it` would be one of those.
-        let case = case.strip_prefix("it ").map_or_else(|| case.to_owned(), |rest| format!("the request {rest}"));
+        let case = case.strip_prefix("it ").map_or_else(|| case.to_owned(), |rest| format!("the proposal {rest}"));
         let then = |what: &str| Prose::of(format!("if {case}, {what}"));
         match next {
             Next::Continue => (ending != Ending::Pass).then(|| then("it continues anyway")),
