@@ -150,7 +150,7 @@ fn the_diagram_says_what_the_articles_say() {
         ("mechanisms/which_ballots", "15 % of all must say no"),
         ("mechanisms/veto_becomes_vote", "if more than 10 %"),
         ("mechanisms/elected_council", "the elected council of three"),
-        ("history/compound", "400,000 votes must be in favour"),
+        ("history/compound", "400 000 votes must be in favour"),
         ("history/autonolas", "3 % of all must say yes or abstain"),
     ] {
         let text = said(&format!("explain @{name}.toml --mermaid"));

@@ -365,7 +365,7 @@ fn a_gap_between_limits_is_pointed_out() {
     };
     let said = |text: &str| said_in_folder(text, None, &[]).unwrap_or_else(|said| panic!("{said}")).1;
     expect![[r#"
-        warning: `operational` accepts a proposal that costs more than 5000 and up to 10000 without a decision
+        warning: `operational` accepts a proposal that costs more than 5 000 and up to 10 000 without a decision
           --> small.toml:20:8
            |
         20 | when = { cost_at_most = 5000 }
@@ -381,7 +381,7 @@ fn a_gap_between_limits_is_pointed_out() {
         assert_eq!(said(&route(top, floor, after)), "", "{top}, {floor}");
     }
     let large_only = small(rule, &format!("when = {{ cost_above = 5_000 }}\n{rule}"));
-    assert!(said(&large_only).contains("`operational` accepts a proposal that costs up to 5000 without a decision"));
+    assert!(said(&large_only).contains("`operational` accepts a proposal that costs up to 5 000 without a decision"));
 }
 
 #[test]

@@ -72,12 +72,11 @@ pub(super) fn units(amount: f64, unit: &str) -> String {
 }
 
 fn sentence(scenario: &Scenario, route: &[Stage], stage: &Stage, who: &str, comes_after: bool) -> String {
+    let money = |amount| format::money(&scenario.currency, amount);
     let from = match (stage.guard.cost_above.filter(|above| *above > Money(0)), stage.guard.cost_at_most) {
-        (Some(above), Some(most)) => {
-            format!("from {} to {} ", format::money(&scenario.currency, above), format::money(&scenario.currency, most))
-        }
-        (Some(above), None) => format!("above {} ", format::money(&scenario.currency, above)),
-        (None, Some(most)) => format!("up to {} ", format::money(&scenario.currency, most)),
+        (Some(above), Some(most)) => format!("from {} to {} ", money(above), money(most)),
+        (Some(above), None) => format!("above {} ", money(above)),
+        (None, Some(most)) => format!("up to {} ", money(most)),
         (None, None) => String::new(),
     };
     let from = match (comes_after, from.trim_end()) {

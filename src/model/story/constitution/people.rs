@@ -98,9 +98,7 @@ impl TextRenderer<'_> {
         Prose::of(seats)
             .and_any(body.federation.as_ref().map(|federation| federation.provision(&groups)))
             .then(body.elected.as_ref().map(|election| election.provisions(&self.the(election.by), &|length| self.time(length))))
-            .and_any(
-                body.drawn.map(|seats| format!("for each proposal, {} of them must be drawn by lot to decide", count(seats))),
-            )
+            .and_any(body.drawn.map(|n| format!("for each proposal, {} of them must be drawn by lot to decide", count(n))))
             .then(
                 body.meets
                     .as_ref()

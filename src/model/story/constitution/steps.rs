@@ -14,10 +14,9 @@ impl TextRenderer<'_> {
     /// What holds for every kind of decision.
     pub(super) fn procedure(&self) -> Chapter {
         let stages = || self.scenario.kinds.iter().flat_map(|kind| &kind.route);
-        let steps =
-            Prose::of("a proposal takes the steps that apply to it in order, and is accepted once it has passed them all")
-                .and("unless a step says otherwise, each member has one vote, and a proposal that does not pass ends there")
-                .and("what is accepted is paid from the uncommitted money, which is all that is not yet spent or promised");
+        let steps = Prose::of("a proposal takes the steps that apply to it in order, and is accepted once it passes them all")
+            .and("unless a step says otherwise, each member has one vote, and a proposal that does not pass ends there")
+            .and("what is accepted is paid from the uncommitted money, which is all that is not yet spent or promised");
         let objects = stages().any(|stage| matches!(stage.mechanism.asks(), Asks::Objection | Asks::Consent));
         let judges = Prose::of("where objections are judged, neither the proposer nor an objector is a judge")
             .and("an objection stands unless more judges dismiss it than uphold it")
@@ -50,10 +49,7 @@ impl TextRenderer<'_> {
         let holding =
             |held| format!("a proposal needs {} behind it when it is made and when it is carried out", self.tokens(held));
         let expels = |body| {
-            format!(
-                "a proposal may expel {}, who then leaves with a proportional share of the uncommitted money",
-                self.any_of(body)
-            )
+            format!("a proposal may expel {}, who then leaves with a proportional share of uncommitted money", self.any_of(body))
         };
         Prose::of(format!("{who} may make a proposal"))
             .and_if(!kind.moves_money, "a proposal may not ask for money")
@@ -62,10 +58,7 @@ impl TextRenderer<'_> {
             .and_any(rule.open_at_most.map(open))
             .and_any(rule.again_after.map(pause))
             .and_any(rule.holding.map(holding))
-            .and_if(
-                rule.bars_thieves,
-                "a member caught stealing may make no more proposals, and that member's open proposals are void",
-            )
+            .and_if(rule.bars_thieves, "a member caught stealing may make no more proposals, and any open ones are void")
             .and_if(kind.route.is_empty(), "every proposal is accepted as it is made")
     }
 
