@@ -3,7 +3,7 @@
 use super::command_line::Line;
 use super::run_options::{self, STOP};
 use super::trace_text::{self, Narrow};
-use super::{Failure, Output, messages, words};
+use super::{Failure, Output, messages, run_text};
 use crate::experiment::origin::{Origin, each_line};
 use crate::experiment::verify::{Again, Agreement, Difference, RowCheck, header};
 use crate::folder::{Manifest, RUNS, SHARDS};
@@ -167,7 +167,7 @@ fn in_words(args: &Args, origin: &Origin, row: &RowCheck, made: &Run, found: &Ag
     if made.status != Status::Ok {
         text += &format!("\nIts status is `{}`: {}\n", made.status.word(), made.note);
     }
-    text += &words::of_one(&origin.plan.columns, &made.metrics);
+    text += &run_text::of_one(&origin.plan.columns, &made.metrics);
     let line = format!("line {} of {}", row.line, origin.folder.join(RUNS).display());
     text += &match found {
         Agreement::Same => format!("\nThe result matches {line} byte for byte.\n"),

@@ -4,7 +4,7 @@ use super::command_line::Line;
 use super::progress::Bar;
 use super::run_options::{self, STOP, WorkArgs};
 use super::scenario::{self, Edit};
-use super::{EXIT_CODES, Failure, Output, words};
+use super::{EXIT_CODES, Failure, Output, run_text};
 use crate::experiment::{BESIDE, Conclusion, RunRequest, conduct};
 use crate::runs::Identity;
 use crate::scenario::{MOST_RUNS, Scenario};
@@ -94,8 +94,8 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
         }
     };
     let again = line(args, &typed, &scenario, replicates).out(args.out.as_deref()).0;
-    let in_words = || words::in_words(&finished, &scenario, &again, args.all);
-    Output::of(args.json, in_words, || words::as_json(&finished, &scenario)).print()?;
+    let in_words = || run_text::in_words(&finished, &scenario, &again, args.all);
+    Output::of(args.json, in_words, || run_text::as_json(&finished, &scenario)).print()?;
     run_options::complete(&out, already, &finished.runs, finished.undrawn)
 }
 

@@ -40,7 +40,7 @@ fn headlines(report: &Report, pair: &Pair) -> String {
         let column = |contrast: &&Contrast| report.verdict.standings[contrast.metric].metric.id == **id;
         let contrast = pair.contrasts.iter().find(column).filter(|contrast| contrast.p_holm.is_some_and(|p| p <= 1.0 - LEVEL))?;
         let metric = &report.verdict.standings[contrast.metric].metric;
-        let difference = super::words::difference(report, contrast);
+        let difference = super::text::difference(report, contrast);
         let difference = difference.split(" (").next().unwrap_or_default();
         Some(format!("{} {difference}{}", crate::metrics::name(id), apart(metric.unit)))
     };
@@ -66,7 +66,7 @@ fn picture<'t>(report: &'t Report, pair: &Pair, command: &'t str) -> Picture<'t>
             low: interval.low,
             high: interval.high,
             spread: paired.spread(),
-            words: super::words::difference(report, contrast) + apart(metric.unit),
+            words: super::text::difference(report, contrast) + apart(metric.unit),
             better: metric.better.more().map(|more| if more { paired.difference > 0.0 } else { paired.difference < 0.0 }),
             sure: contrast.p_holm.is_some_and(|p| p <= 1.0 - LEVEL),
         })

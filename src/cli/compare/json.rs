@@ -1,7 +1,7 @@
 //! JSON output of `compare`.
 
 use super::Report;
-use crate::cli::words::{in_json, of_pairs, with};
+use crate::cli::run_text::{in_json, of_pairs, with};
 use crate::experiment::compare::{Change, Contrast, Pair};
 use crate::runs::MODEL_VERSION;
 use crate::story::outcome_word;
@@ -41,7 +41,7 @@ fn of_pair(report: &Report, pair: &Pair) -> Value {
         "a": a,
         "b": b,
         "metrics": metrics,
-        "warning": super::words::warning(report, pair),
+        "warning": super::text::warning(report, pair),
         "fates": {
             "submitted_a": pair.changes.submitted[0],
             "submitted_b": pair.changes.submitted[1],

@@ -2,8 +2,8 @@
 
 mod export;
 mod json;
+mod text;
 mod verdict;
-mod words;
 
 use super::command_line::Line;
 use super::number_format::once;
@@ -158,7 +158,7 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let report =
         Report { variants: &variants, replicates, verdict, has_chosen_metrics, shows_all: args.all || has_chosen_metrics };
     let command = command(args, &report);
-    let output = Output::of(args.json, || words::of(&report), || json::of(&report));
+    let output = Output::of(args.json, || text::of(&report), || json::of(&report));
     match &args.out {
         Some(folder) => export::attach(output, &report, &command).deliver(folder, folder)?,
         None => output.print()?,

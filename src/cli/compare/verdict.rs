@@ -1,6 +1,6 @@
 //! Selects the differences that matter most, and states them in the verdict that opens the text output.
 
-use super::{Report, words};
+use super::{Report, text};
 use crate::cli::number_format::{apart, count};
 use crate::experiment::compare::{Contrast, LEVEL, Pair};
 use crate::metrics::{self, Column};
@@ -73,7 +73,7 @@ fn metric<'r>(report: &'r Report, contrast: &Contrast) -> &'r Column {
 fn stated(report: &Report, contrast: &Contrast) -> String {
     let metric = metric(report, contrast);
     let is_higher = contrast.paired.is_some_and(|paired| paired.difference > 0.0);
-    let difference = words::difference(report, contrast);
+    let difference = text::difference(report, contrast);
     let size = difference.split(" (").next().unwrap_or_default().trim_start_matches(['+', '-']);
     let direction = if is_higher { "higher" } else { "lower" };
     let judgement = metric.better.more().map_or("", |more| if more == is_higher { " (better)" } else { " (worse)" });

@@ -2,8 +2,8 @@
 
 use super::Report;
 use super::inputs::{bounds, ends, let_in};
-use super::words::short;
-use crate::cli::words::with;
+use super::text::short;
+use crate::cli::run_text::with;
 use crate::discovery::{FinalBox, Limit, Node, Restriction};
 use serde_json::{Value, json};
 

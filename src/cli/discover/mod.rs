@@ -5,7 +5,7 @@ mod condition;
 mod export;
 mod inputs;
 mod json;
-mod words;
+mod text;
 
 pub use condition::Condition;
 
@@ -158,7 +158,7 @@ pub fn found(args: &Args) -> Result<String, Failure> {
         command: command(args, &usual_folder(&tables.about.name)),
         again: command(args, &args.folder.to_string_lossy()),
     };
-    let mut output = export::attach(Output::of(args.json, || words::of(&report), || json::of(&report)), &report);
+    let mut output = export::attach(Output::of(args.json, || text::of(&report), || json::of(&report)), &report);
     result_folders::write(&args.folder, output.draw(), true);
     Ok(output.text)
 }

@@ -2,6 +2,6 @@
 
 pub(super) mod finding;
 pub(super) mod rule_effect;
-pub(super) mod stages;
+pub(super) mod run_text;
+pub(super) mod stage_table;
 pub(super) mod trace_text;
-pub(super) mod words;

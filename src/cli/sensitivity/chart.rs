@@ -1,6 +1,6 @@
 //! Prepares the plot of a sensitivity analysis.
 
-use super::words;
+use super::text;
 use crate::cli::number_format::{apart, behind, factor};
 use crate::experiment::sensitivity::{Dependence, Sensitivity};
 use crate::export::{Beside, Chart, Influence, Picture, Ranking};
@@ -17,11 +17,11 @@ pub fn of<'a>(answer: &'a Sensitivity, again: &'a str) -> Picture<'a> {
     let drawn = &answer.findings[..answer.findings.len().min(MOST)];
     let more = answer.findings.len() - drawn.len();
     let more = if more > 0 { format!(" {more} more stand in sensitivity.csv.") } else { String::new() };
-    let warnings: String = words::warnings(answer, drawn).iter().map(|warning| format!(" Mind that {warning}.")).collect();
+    let warnings: String = text::warnings(answer, drawn).iter().map(|warning| format!(" Mind that {warning}.")).collect();
     Picture {
         title: title(answer),
         question: answer.swept.tables.about.question.clone(),
-        note: words::rests_on(answer) + &more + &warnings,
+        note: text::rests_on(answer) + &more + &warnings,
         command: again,
         drawn: Chart::Influences(drawn.iter().map(|finding| outcome(answer, finding)).collect()),
     }
@@ -40,7 +40,7 @@ fn title(answer: &Sensitivity) -> String {
 }
 
 fn outcome(answer: &Sensitivity, finding: &Dependence) -> (Ranking<Influence>, Option<Beside>) {
-    let factor = factor(words::unit(answer, finding));
+    let factor = factor(text::unit(answer, finding));
     let unit = behind(", ", apart(finding.unit()).trim());
     let dots = |measure: Measure, floor: Option<Measure>| {
         let of = |input: &usize| {
@@ -52,7 +52,7 @@ fn outcome(answer: &Sensitivity, finding: &Dependence) -> (Ranking<Influence>, O
         };
         finding.ranking.iter().filter_map(of).collect::<Vec<Influence>>()
     };
-    let rows = dots(words::shown(&answer.way)[0].0, Some(Measure::Floor));
+    let rows = dots(text::shown(&answer.way)[0].0, Some(Measure::Floor));
     let (what, beside) = match answer.way {
         Way::Walks(_) => {
             let spread = |input: &usize| {

@@ -1,6 +1,6 @@
 //! Analyses the sensitivity of a finished sweep, prints it and saves it in its folder.
 
-use super::{Args, chart, json, words};
+use super::{Args, chart, json, text};
 use crate::cli::command_line::Line;
 use crate::cli::result_folders::{self, usual_folder};
 use crate::cli::{Failure, Output, messages, plot_option, run_options, sweep};
@@ -41,7 +41,7 @@ fn left(folder: &Path, asked: &[String], json: bool, again: &str) -> Result<(Str
     // The picture does not say where the folder lies: the same bytes everywhere.
     let usual = usual_folder(&answer.swept.manifest.name);
     let canonical = format!("{}; {}", answer.swept.manifest.command, plain(Path::new(&usual), asked).0);
-    let mut output = Output::of(json, || words::in_words(&answer, again), || json::object(&answer))
+    let mut output = Output::of(json, || text::in_words(&answer, again), || json::object(&answer))
         .file(SENSITIVITY, table(&answer))
         .picture("sensitivity", chart::of(&answer, &canonical));
     let is_left = result_folders::left(folder, output.draw(), true).is_some();

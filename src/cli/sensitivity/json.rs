@@ -1,6 +1,6 @@
 //! JSON output of `sensitivity` for a sweep.
 
-use crate::cli::words::in_json;
+use crate::cli::run_text::in_json;
 use crate::experiment::sensitivity::{Dependence, Sensitivity};
 use crate::plan::Way;
 use crate::stats::sensitivity::Estimate;
@@ -45,13 +45,13 @@ fn one(answer: &Sensitivity, finding: &Dependence) -> Value {
     json!({
         "metric": finding.metric.id,
         "at": finding.at,
-        "text": super::words::sentence(answer, finding).trim_end(),
+        "text": super::text::sentence(answer, finding).trim_end(),
         "ranking": finding.ranking.iter().map(path).collect::<Vec<String>>(),
         "told": told,
         "together": finding.together.iter().map(|group| group.iter().map(path).collect()).collect::<Vec<Vec<String>>>(),
         "runs": finding.runs[1],
         "runs_with_value": finding.runs[0],
-        "warnings": super::words::of_finding(answer, finding),
+        "warnings": super::text::of_finding(answer, finding),
         "estimates": finding.estimates.iter().map(estimate).collect::<Vec<Value>>(),
     })
 }

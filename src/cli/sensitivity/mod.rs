@@ -4,8 +4,8 @@ mod chart;
 mod folder;
 mod json;
 mod rules;
+mod text;
 mod tornado;
-mod words;
 
 pub use folder::told;
 

@@ -1,8 +1,8 @@
 //! JSON output of `summarize`.
 
-use super::{Report, words};
+use super::{Report, text};
 use crate::cli::finding::warning;
-use crate::cli::words::{numbers, of_pairs, with};
+use crate::cli::run_text::{numbers, of_pairs, with};
 use crate::tables::Answer;
 use serde_json::{Map, Value, json};
 
@@ -19,7 +19,7 @@ pub fn of(report: &Report) -> Value {
     };
     let all: Vec<Value> =
         (0..settings.len()).map(|setting| json!({ "axes": axes(setting), "metrics": metrics(setting) })).collect();
-    let warning = |answer: &&Answer| words::found(report, answer, warning);
+    let warning = |answer: &&Answer| text::found(report, answer, warning);
     json!({
         "name": tables.about.name,
         "model_version": tables.about.model_version,

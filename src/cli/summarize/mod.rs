@@ -1,7 +1,7 @@
 //! `folkmoot summarize`: summarises the tables of a result folder by setting.
 
 mod json;
-mod words;
+mod text;
 
 use super::result_folders::{self, axes};
 use super::{Failure, Output, messages};
@@ -127,7 +127,7 @@ pub fn summed(args: &Args) -> Result<String, Failure> {
     let of = |metric: &usize| answered.iter().find(|answer| answer.metric == *metric);
     let answers = told.iter().filter_map(of).collect();
     let report = Report { tables: &tables, settings: &settings, question, chosen: chosen.is_some(), answers };
-    let text = Output::of(args.json, || words::of(&report), || json::of(&report)).text;
+    let text = Output::of(args.json, || text::of(&report), || json::of(&report)).text;
     if writes {
         let files = [
             (SETTINGS, answers::settings(&tables, &settings, &answered)),

@@ -7,7 +7,7 @@
 //!   none of these        which settings are best          the tables of the sweep itself
 //! ```
 
-use super::words;
+use super::text;
 use crate::cli::discover::{self, Condition};
 use crate::cli::{Failure, messages, plot, plot_option, sensitivity, summarize, usual};
 use crate::experiment::sweep::SweepResults;
@@ -69,7 +69,7 @@ pub fn tell(
             Err(failure) => only_said(failure)?,
         }
     }
-    Ok(words::in_words(plan, (told, finished), &texts, again))
+    Ok(text::in_words(plan, (told, finished), &texts, again))
 }
 
 /// A request that these runs do not answer is no failure of the sweep, which is whole; a machine that fails is.

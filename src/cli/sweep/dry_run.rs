@@ -1,6 +1,6 @@
 //! `sweep --dry-run`: estimates the runs, their duration and the size of the output.
 
-use super::words::settings;
+use super::text::settings;
 use crate::cli::number_format::aligned;
 use crate::cli::{Failure, Output};
 use crate::experiment::sweep::{ENOUGH, Probe, probe};

@@ -1,6 +1,6 @@
 //! JSON output of `sweep`.
 
-use crate::cli::words::{InOrder, in_json, numbers};
+use crate::cli::run_text::{InOrder, in_json, numbers};
 use crate::experiment::sweep::SweepResults;
 use crate::plan::Plan;
 use serde::Serialize;

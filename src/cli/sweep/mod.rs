@@ -44,7 +44,7 @@ mod forward;
 mod json;
 mod shard;
 mod slurm;
-mod words;
+mod text;
 
 use super::command_line::Line;
 use super::progress::Bar;

@@ -1,6 +1,6 @@
 //! Prepares the data for a tornado plot.
 
-use super::{Report, words};
+use super::{Report, text};
 use crate::cli::number_format::{apart, behind, factor, full};
 use crate::experiment::tornado::{Direction, Outcome, Swing, SwingEnd};
 use crate::export::{self, BarEnd, Chart, Picture, Ranking};
@@ -36,7 +36,7 @@ pub fn of<'t>(report: &'t Report) -> Picture<'t> {
     Picture {
         title: title(report),
         question: report.scenario.question.clone(),
-        note: words::rests_on(report),
+        note: text::rests_on(report),
         command: &report.again,
         drawn: Chart::Tornadoes(report.found.outcomes.iter().take(DRAWN).map(of).collect()),
     }

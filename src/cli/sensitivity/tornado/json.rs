@@ -1,7 +1,7 @@
 //! JSON output of a tornado analysis.
 
-use super::{Report, words};
-use crate::cli::words::in_json;
+use super::{Report, text};
+use crate::cli::run_text::in_json;
 use crate::experiment::tornado::{Outcome, Swing, SwingEnd};
 use crate::runs::MODEL_VERSION;
 use serde_json::{Value, json};
@@ -21,7 +21,7 @@ pub fn object(report: &Report) -> Value {
     };
     let outcome = |outcome: &Outcome| {
         let bars: Vec<Value> = outcome.bars.iter().map(bar).collect();
-        json!({ "metric": outcome.metric.id, "as_it_is": outcome.base, "text": words::sentence(report, outcome).trim_end(), "inputs": bars })
+        json!({ "metric": outcome.metric.id, "as_it_is": outcome.base, "text": text::sentence(report, outcome).trim_end(), "inputs": bars })
     };
     json!({
         "scenario": report.scenario.name,

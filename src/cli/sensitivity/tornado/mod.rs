@@ -2,7 +2,7 @@
 
 mod chart;
 mod json;
-mod words;
+mod text;
 
 use super::Args;
 use crate::cli::command_line::Line;
@@ -54,7 +54,7 @@ pub fn of_scenario(args: &Args) -> Result<ExitCode, Failure> {
     let found = over_versions(|seen| tornado(&request, &run_options::STOP, seen))?.ok_or_else(run_options::gone)?;
     let again = line(args, &scenario, replicates);
     let report = Report { scenario: &scenario, assumptions: &assumptions, replicates, found, again };
-    Output::of(args.json, || words::in_words(&report, args.all), || json::object(&report))
+    Output::of(args.json, || text::in_words(&report, args.all), || json::object(&report))
         .file(SENSITIVITY, estimates::tornado(&report.found, report.assumptions))
         .picture("tornado", chart::of(&report))
         .deliver(&out, &out.join(SENSITIVITY))?;

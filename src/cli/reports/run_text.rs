@@ -2,7 +2,7 @@
 
 use crate::cli::number_format::{aligned, count, full, in_currency, is_percent, suffix, value};
 use crate::cli::rule_effect::answer;
-use crate::cli::stages;
+use crate::cli::stage_table;
 use crate::cli::trace_text::wrapped;
 use crate::experiment::RunResults;
 use crate::folder::Finding;
@@ -48,7 +48,7 @@ pub fn in_words(finished: &RunResults, scenario: &Scenario, again: &str, all: bo
     let told = plain.clone().filter(|finding| all || first(&finding.metric));
     text +=
         &by_question(told.clone().map(|finding| (finding.metric.topic, row(finding, finished, &scenario.currency))).collect());
-    text += &stages::in_words(scenario, &finished.stages);
+    text += &stage_table::in_words(scenario, &finished.stages);
     text += "\n";
     if !all {
         let (n, of) = (told.count(), plain.count());
@@ -160,7 +160,7 @@ pub fn as_json<'a>(finished: &'a RunResults, scenario: &'a Scenario) -> impl Ser
         model_version: MODEL_VERSION,
         metrics: InOrder(|| finished.findings.iter().map(|found| (&found.metric.id, numbers(found.summary.as_ref())))),
         stages: &finished.stages,
-        stands_out: stages::stands_out(scenario, &finished.stages),
+        stands_out: stage_table::stands_out(scenario, &finished.stages),
         runs_failed: finished.runs.failed(),
     }
 }
