@@ -1,7 +1,7 @@
 //! `folkmoot merge`: joins the shards of a sweep, byte-identical to an unsharded sweep.
 
 use super::run_options::FolderArgs;
-use super::{Failure, messages, sweep};
+use super::{Failure, messages, sweep::execution};
 use crate::experiment::sweep::{Parts, SweepRequest};
 use crate::plan::{Instead, Plan};
 use std::path::PathBuf;
@@ -36,7 +36,7 @@ pub struct Args {
     pub json: bool,
 }
 
-/// Puts them together.
+/// Merges the shards.
 ///
 /// # Errors
 /// When a part is missing, unfinished or another sweep's, or the machine is at fault.
@@ -60,5 +60,5 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let how = args.filling.how(parts.command(), out);
     let request = SweepRequest { plan: &plan, shard: None, parts: Some(&parts), how };
     let build = if is_current { String::new() } else { format!("  # with {}", manifest.describe_build()) };
-    sweep::conduct(&request, args.json, &format!("{}{build}", parts.command()))
+    execution::execute(&request, args.json, &format!("{}{build}", parts.command()))
 }

@@ -1,11 +1,12 @@
 //! `folkmoot run`: simulates one scenario many times, writes a result folder and prints a summary.
 
-use super::command_line::Line;
+use super::command_line::{Line, file_name};
 use super::progress::Bar;
 use super::run_options::{self, STOP, WorkArgs};
 use super::scenario::{self, Edit};
 use super::{EXIT_CODES, Failure, Output, run_text};
 use crate::experiment::{BESIDE, Conclusion, RunRequest, conduct};
+use crate::report::RunReport;
 use crate::runs::Identity;
 use crate::scenario::{MOST_RUNS, Scenario};
 use std::path::{Path, PathBuf};
@@ -75,14 +76,12 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let scenario = scenario::load(&args.scenario, &scenario::with_seed(&args.sets, args.seed))?;
     let replicates = args.replicates.unwrap_or(u64::from(scenario.replicates));
     let out = args.out.clone().unwrap_or_else(|| Path::new("output").join(&scenario.name));
-    let file_name = args.scenario.file_name().unwrap_or_default().to_string_lossy();
-    let command = line(args, &file_name, &scenario, replicates).0;
+    let command = line(args, &file_name(&args.scenario), &scenario, replicates).0;
     let request = RunRequest { scenario: &scenario, replicates, how: args.running.how(&command, &out) };
     run_options::begin();
     let beside = if scenario.without.is_empty() { 0 } else { replicates.min(BESIDE) };
     let mut bar = Bar::new(replicates + beside);
     let ended = conduct(&request, &STOP, &mut |progress| bar.see(progress));
-    let typed = args.scenario.to_string_lossy();
     bar.end(|_| Identity::of(&scenario.resolved).point, &out);
     let (finished, already) = match ended? {
         Conclusion::Finished(finished) => (finished, false),
@@ -93,9 +92,9 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
             return Err(run_options::interrupted(runs.total(), &format!("{replicates} runs{but}"), &out, &hint));
         }
     };
-    let again = line(args, &typed, &scenario, replicates).out(args.out.as_deref()).0;
-    let in_words = || run_text::in_words(&finished, &scenario, &again, args.all);
-    Output::of(args.json, in_words, || run_text::as_json(&finished, &scenario)).print()?;
+    let again = line(args, &args.scenario.to_string_lossy(), &scenario, replicates).out(args.out.as_deref()).0;
+    let report = RunReport::new(&scenario, &finished);
+    Output::of(args.json, || run_text::render(&report, &scenario, &again, args.all), || &report).print()?;
     run_options::complete(&out, already, &finished.runs, finished.undrawn)
 }
 

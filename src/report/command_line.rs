@@ -16,6 +16,11 @@ impl Line {
         Line(format!("folkmoot {verb}"))
     }
 
+    /// The command that reproduces a sweep, without the options that do not affect results.
+    pub fn sweep(file: &str, seed: Option<u64>, replicates: Option<u64>) -> Line {
+        Line::of("sweep").words([file]).option("--seed", seed).option("--replicates", replicates)
+    }
+
     /// With these words behind it.
     pub fn words<W: Display>(mut self, words: impl IntoIterator<Item = W>) -> Line {
         words.into_iter().for_each(|word| self.0 += &format!(" {}", quoted(&word.to_string())));
@@ -52,4 +57,9 @@ impl Line {
 pub fn with_seed(edits: &[Edit], seed: Option<u64>) -> Vec<Edit> {
     let seed = seed.map(|seed| if i64::try_from(seed).is_ok() { seed.to_string() } else { format!("\"{seed}\"") });
     edits.iter().cloned().chain(seed.map(|seed| ("seed".to_owned(), seed))).collect()
+}
+
+/// Returns the last part of a path. Commands stored in results use it, so that they do not depend on where they were run.
+pub fn file_name(path: &Path) -> String {
+    path.file_name().unwrap_or_default().to_string_lossy().into_owned()
 }

@@ -48,3 +48,8 @@ pub fn merge(mut object: Value, more: Value) -> Value {
     }
     object
 }
+
+/// Serialises metrics as an object of their [`summary`] by id, in the given order.
+pub fn serialize_summaries<S: Serializer>(metrics: &[(&str, Option<&Summary>)], serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.collect_map(metrics.iter().map(|(id, metric)| (id, summary(*metric))))
+}

@@ -3,10 +3,31 @@
 //! A report serialises to the command's `--json` output. This module parses no arguments and prints nothing; [`crate::cli`] does both.
 
 pub(crate) mod command_line;
+mod compare;
+pub(crate) mod discovery;
+pub(crate) mod evidence;
 pub(crate) mod json;
 pub(crate) mod number_format;
+mod plot;
+pub(crate) mod rule_changes;
+mod run;
+pub(crate) mod selection;
+pub(crate) mod sensitivity;
+pub(crate) mod stage_highlights;
+pub(crate) mod summary;
+mod sweep;
+pub(crate) mod tornado;
 mod variant;
 
+pub use compare::{CompareReport, compared_metrics};
+pub use discovery::DiscoveryReport;
+pub use plot::{PlotReport, SkippedPlot, plot_data};
+pub use rule_changes::{RuleChangeReport, rule_change_metrics};
+pub use run::RunReport;
+pub use sensitivity::SensitivityReport;
+pub use summary::SummaryReport;
+pub use sweep::{DryRunReport, PointReport, SweepReport};
+pub use tornado::TornadoReport;
 pub use variant::Variant;
 
 use crate::error::{Error, Refusal};

@@ -1,13 +1,9 @@
-//! Arguments shared by commands that read result folders: the metrics, the axes and the output location.
+//! Opens result folders and writes derived files into them, with the messages that go with both.
 
-use crate::cli::number_format::once;
 use crate::cli::{Failure, messages, plot_option};
 use crate::error::Error;
 use crate::export::{Drawing, Plots};
 use crate::folder::{Delivery, Manifest, State, leave, refuse_old, refuse_results};
-use crate::metrics::Better;
-use crate::plan::REPORTED;
-use crate::scenario::nearest_or_all;
 use crate::tables::Tables;
 use crate::text::quoted;
 use std::path::{Path, PathBuf};
@@ -15,54 +11,6 @@ use std::path::{Path, PathBuf};
 /// Where results of this name lie if nobody says otherwise: what pictures call their folder, wherever it is.
 pub fn usual_folder(name: &str) -> String {
     format!("output/{name}")
-}
-
-/// The numbers of the metrics asked for; `all` stands for all of them. None asked for: those that the experiment reports, else
-/// the usual ones, else the first few that have a better side.
-///
-/// # Errors
-/// When one is not there.
-pub fn metrics(tables: &Tables, asked: &[String]) -> Result<Vec<usize>, Failure> {
-    if asked.iter().any(|id| id == "all") {
-        return Ok((0..tables.metrics.len()).collect());
-    }
-    let found = asked.iter().map(|id| metric(tables, "--metric", id)).collect::<Result<Vec<usize>, Failure>>()?;
-    let known = |ids: &[&str]| ids.iter().filter_map(|id| tables.metric(id)).collect::<Vec<usize>>();
-    let reported: Vec<&str> = tables.about.reported.iter().map(String::as_str).collect();
-    let directed = || (0..tables.metrics.len()).filter(|&metric| tables.metrics[metric].better != Better::Neither).take(4);
-    let any = || (0..tables.metrics.len()).take(4);
-    let choices = [once(found), known(&reported), known(&REPORTED), directed().collect(), any().collect()];
-    choices.into_iter().find(|metrics| !metrics.is_empty()).ok_or_else(|| {
-        Failure::wrong("runs.csv", "no column of numbers", "at least one metric", "`folkmoot metrics` lists what can be measured")
-    })
-}
-
-/// The number of a metric.
-///
-/// # Errors
-/// When it is not there, with what may have been meant; and when it is a column of words, with the first of them.
-pub fn metric(tables: &Tables, place: &str, id: &str) -> Result<usize, Failure> {
-    if let Some(metric) = tables.metric(id) {
-        return Ok(metric);
-    }
-    let is_axis = tables.axes.iter().any(|axis| axis.path == id);
-    if !is_axis {
-        tables.refuse_words(id)?;
-    }
-    let known: Vec<&str> = tables.metrics.iter().map(|metric| metric.id.as_str()).collect();
-    let near = nearest_or_all(id, &known).filter(|hint| hint.starts_with("did"));
-    let hint = near.unwrap_or_else(|| "the header of `runs.csv` lists them; `folkmoot metrics` defines them".to_owned());
-    let found = if is_axis { format!("the axis `{id}`") } else { format!("`{id}`") };
-    Err(Failure::wrong(place, &found, "a metric in the result tables", &hint))
-}
-
-/// The numbers of the axes asked for.
-///
-/// # Errors
-/// When one is not there, or its name stands for several.
-pub fn axes(tables: &Tables, place: &str, asked: &[String]) -> Result<Vec<usize>, Failure> {
-    let axis = |word: &String| tables.axis(word).ok_or_else(|| tables.no_axis(place, word));
-    Ok(once(asked.iter().map(axis).collect::<Result<Vec<usize>, Error>>()?))
 }
 
 /// Opens the tables of a folder, and says so if somebody changed them: what follows is then what they say now.
@@ -94,7 +42,7 @@ pub fn warn_of_changed(folder: &Path, tables: &Tables) {
 /// Leaves files that are made from results beside them, and tells which, and which had been there. An answer does not wait for them:
 /// where they cannot be written, that is said too. Gives whether they could.
 pub fn write<N: AsRef<str>>(folder: &Path, files: &[(N, Vec<u8>)], force: bool) -> bool {
-    let Some(Delivery { written, kept, .. }) = left(folder, files, force) else { return false };
+    let Some(Delivery { written, kept, .. }) = write_quietly(folder, files, force) else { return false };
     let list = |paths: &[PathBuf]| paths.iter().map(|path| path.display().to_string()).collect::<Vec<String>>().join(", ");
     if !written.is_empty() {
         messages::say(&format!("written: {}", list(&written)));
@@ -105,8 +53,8 @@ pub fn write<N: AsRef<str>>(folder: &Path, files: &[(N, Vec<u8>)], force: bool) 
     true
 }
 
-/// The same without a word of what went well.
-pub fn left<N: AsRef<str>>(folder: &Path, files: &[(N, Vec<u8>)], force: bool) -> Option<Delivery> {
+/// Writes derived files, and reports only problems.
+pub fn write_quietly<N: AsRef<str>>(folder: &Path, files: &[(N, Vec<u8>)], force: bool) -> Option<Delivery> {
     match leave(folder, files, force) {
         Ok(left) => {
             say_aside(&left.aside);

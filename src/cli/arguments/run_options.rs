@@ -1,9 +1,10 @@
 //! Options shared by commands that simulate: threads, existing results and interruptions.
 
 use crate::cli::plot_option::{self, PlotsArgs};
-use crate::cli::{Failure, messages};
+use crate::cli::{Failure, messages, progress::Bar};
 use crate::error::Error;
-use crate::experiment::How;
+use crate::experiment::sweep::{SweepRequest, SweepResults, sweep};
+use crate::experiment::{Conclusion, How};
 use crate::folder::{Counts, Format, Mode};
 use std::num::NonZeroUsize;
 use std::path::Path;
@@ -104,12 +105,7 @@ pub struct WorkArgs {
 impl WorkArgs {
     /// All that it says.
     pub fn how<'a>(&self, command: &'a str, out: &'a Path) -> How<'a> {
-        How { threads: self.threads(), limit: self.time_limit, ..self.filling.how(command, out) }
-    }
-
-    /// Threads as asked for, or one per core.
-    pub fn threads(&self) -> usize {
-        threads(self.threads)
+        How { threads: threads(self.threads), limit: self.time_limit, ..self.filling.how(command, out) }
     }
 }
 
@@ -142,6 +138,23 @@ pub fn quietly<T>(piece: impl FnOnce() -> T) -> Result<T, String> {
     let done = std::panic::catch_unwind(std::panic::AssertUnwindSafe(piece));
     QUIET.store(false, Ordering::Relaxed);
     done.map_err(|payload| crate::runs::said(payload.as_ref()))
+}
+
+/// Runs a sweep with a progress bar, and reports failed runs. Also returns whether the folder was already complete.
+///
+/// # Errors
+/// When the sweep fails or is interrupted; `hint` then says how to continue.
+pub fn run_sweep(request: &SweepRequest, hint: &str) -> Result<(SweepResults, bool), Failure> {
+    begin();
+    let total = request.plan.runs(request.shard);
+    let mut bar = Bar::new(total);
+    let ended = sweep(request, &STOP, &mut |progress| bar.see(progress));
+    bar.end(|point| request.plan.points[point].id.clone(), request.how.out);
+    match ended? {
+        Conclusion::Finished(finished) => Ok((finished, false)),
+        Conclusion::Already(finished) => Ok((finished, true)),
+        Conclusion::Stopped(runs) => Err(interrupted(runs.total(), &format!("{total} runs"), request.how.out, hint)),
+    }
 }
 
 /// How to go on after an interruption.

@@ -1,12 +1,13 @@
 //! The two tables and the plot of `compare --out`.
 
-use super::Report;
+use super::verdict::{difference, is_significant};
 use crate::cli::Output;
 use crate::cli::number_format::{apart, header};
-use crate::experiment::compare::{Contrast, LEVEL, Pair, contrasts};
+use crate::experiment::compare::{Change, Contrast, Pair, contrasts};
 use crate::export::{Chart, Effect, Picture};
 use crate::folder::{csv_table, stems};
 use crate::metrics::WAIT_OF_KIND;
+use crate::report::CompareReport;
 use crate::story::outcome_word;
 
 const CONTRASTS: &str = "contrasts.csv";
@@ -16,36 +17,32 @@ const CHANGES: &str = "changes.csv";
 pub const TABLES: [&str; 2] = [CONTRASTS, CHANGES];
 
 /// Adds tables and pictures.
-pub fn attach<'r>(output: Output<'r>, report: &'r Report, command: &'r str) -> Output<'r> {
+pub fn attach<'r>(output: Output<'r>, report: &'r CompareReport, command: &'r str) -> Output<'r> {
     let names: Vec<&str> = report.variants.iter().map(|variant| variant.label.as_str()).collect();
-    let output = output.file(CONTRASTS, contrasts(&report.verdict, &names)).file(CHANGES, changes(report));
-    let stems = stems("contrasts", report.verdict.pairs.iter().map(|pair| labels(report, pair).to_vec()));
-    report
-        .verdict
-        .pairs
-        .iter()
-        .zip(stems)
-        .fold(output, |output, (pair, stem)| output.picture(&stem, picture(report, pair, command)))
+    let output = output.file(CONTRASTS, contrasts(&report.comparison, &names)).file(CHANGES, changes(report));
+    let stems = stems("contrasts", report.comparison.pairs.iter().map(|pair| report.labels(pair).to_vec()));
+    let plots = report.comparison.pairs.iter().zip(stems);
+    plots.fold(output, |output, (pair, stem)| output.picture(&stem, picture(report, pair, command)))
 }
 
-/// Differences that have room on a page.
-const DRAWN: usize = 30;
+/// The most differences that fit in a plot.
+const MAX_DRAWN: usize = 30;
 
-/// What people ask for first.
+/// The metrics that the title of a plot may name, by priority.
 const HEADLINES: [&str; 4] = ["money_diverted", "delay_median_days", "good_blocked_share", "survived"];
 
-/// The first two of them that surely differ, with how much.
-fn headlines(report: &Report, pair: &Pair) -> String {
+/// States the first two of [`HEADLINES`] that differ significantly.
+fn headlines(report: &CompareReport, pair: &Pair) -> String {
     let of = |id: &&str| {
-        let column = |contrast: &&Contrast| report.verdict.standings[contrast.metric].metric.id == **id;
-        let contrast = pair.contrasts.iter().find(column).filter(|contrast| contrast.p_holm.is_some_and(|p| p <= 1.0 - LEVEL))?;
-        let metric = &report.verdict.standings[contrast.metric].metric;
-        let difference = super::text::difference(report, contrast);
+        let column = |contrast: &&Contrast| report.metric(contrast).id == **id;
+        let contrast = pair.contrasts.iter().find(column).filter(|contrast| is_significant(contrast))?;
+        let metric = report.metric(contrast);
+        let difference = difference(report, contrast);
         let difference = difference.split(" (").next().unwrap_or_default();
         Some(format!("{} {difference}{}", crate::metrics::name(id), apart(metric.unit)))
     };
     // Waits by kind of decision replace the wait over all kinds.
-    let ids = report.verdict.standings.iter().map(|standing| standing.metric.id.as_str());
+    let ids = report.comparison.standings.iter().map(|standing| standing.metric.id.as_str());
     let waits: Vec<&str> = ids.filter(|id| id.starts_with(WAIT_OF_KIND)).collect();
     let ids =
         HEADLINES.map(|id| if WAIT_OF_KIND.starts_with(id) && !waits.is_empty() { waits.clone() } else { vec![id] }).concat();
@@ -54,10 +51,10 @@ fn headlines(report: &Report, pair: &Pair) -> String {
 }
 
 /// What the picture of a pair is drawn from: the metrics that differ in any run.
-fn picture<'t>(report: &'t Report, pair: &Pair, command: &'t str) -> Picture<'t> {
+fn picture<'t>(report: &'t CompareReport, pair: &Pair, command: &'t str) -> Picture<'t> {
     let [a, b] = pair.of.map(|which| report.variants[which].title());
     let effect = |contrast: &Contrast| {
-        let metric = &report.verdict.standings[contrast.metric].metric;
+        let metric = report.metric(contrast);
         let paired = contrast.paired.filter(|paired| paired.p.is_some_and(|p| p < 1.0))?;
         let interval = paired.interval?;
         Some(Effect {
@@ -66,20 +63,20 @@ fn picture<'t>(report: &'t Report, pair: &Pair, command: &'t str) -> Picture<'t>
             low: interval.low,
             high: interval.high,
             spread: paired.spread(),
-            words: super::text::difference(report, contrast) + apart(metric.unit),
+            words: difference(report, contrast) + apart(metric.unit),
             better: metric.better.more().map(|more| if more { paired.difference > 0.0 } else { paired.difference < 0.0 }),
-            sure: contrast.p_holm.is_some_and(|p| p <= 1.0 - LEVEL),
+            sure: is_significant(contrast),
         })
     };
     let changes = &pair.changes;
     let mut rows: Vec<Effect> = pair.contrasts.iter().filter_map(effect).collect();
     let size = |effect: &Effect| effect.difference.abs() / effect.spread;
     rows.sort_by(|one, other| size(other).total_cmp(&size(one)));
-    let left_out = match rows.len().saturating_sub(DRAWN) {
+    let left_out = match rows.len().saturating_sub(MAX_DRAWN) {
         0 => String::new(),
         n => format!(" {n} smaller differences stand in {CONTRASTS}."),
     };
-    rows.truncate(DRAWN);
+    rows.truncate(MAX_DRAWN);
     Picture {
         title: format!("From \u{2018}{a}\u{2019} to \u{2018}{b}\u{2019}: {}", headlines(report, pair)),
         question: String::new(),
@@ -92,26 +89,18 @@ fn picture<'t>(report: &'t Report, pair: &Pair, command: &'t str) -> Picture<'t>
     }
 }
 
-fn labels<'t>(report: &'t Report, pair: &Pair) -> [&'t str; 2] {
-    pair.of.map(|which| report.variants[which].label.as_str())
-}
-
 const CHANGE_COLUMNS: &str = "a,b,from,to,n,harmful,parted_a,parted_b,replicate,proposal,told_a,told_b";
 
-fn changes(report: &Report) -> Vec<u8> {
-    let head = std::iter::once(header(CHANGE_COLUMNS));
-    let rows = report.verdict.pairs.iter().flat_map(|pair| {
-        pair.changes.kinds().into_iter().map(move |change| {
-            let [a, b] = labels(report, pair);
-            let [from, to] = change.outcomes.map(|outcome| outcome.map_or("open", outcome_word));
-            let example = &change.example;
-            let mut row: Vec<String> = [a, b, from, to].map(str::to_owned).to_vec();
-            row.extend([change.n, change.harmful].map(|n| n.to_string()));
-            row.extend(change.parted.clone());
-            row.extend([example.replicate.to_string(), example.proposal.clone()]);
-            row.extend(example.told.clone());
-            row
-        })
-    });
-    csv_table(head.chain(rows))
+fn changes(report: &CompareReport) -> Vec<u8> {
+    let mut rows = vec![header(CHANGE_COLUMNS)];
+    for pair in &report.comparison.pairs {
+        for Change { outcomes, parted, n, harmful, example } in pair.changes.kinds() {
+            let ([a, b], [from, to]) = (report.labels(pair), outcomes.map(|outcome| outcome.map_or("open", outcome_word)));
+            let [n, harmful, replicate] = [n, harmful, &example.replicate].map(u64::to_string);
+            let [story_a, story_b] = &example.told;
+            let row = [a, b, from, to, &n, &harmful, &parted[0], &parted[1], &replicate, &example.proposal, story_a, story_b];
+            rows.push(row.map(str::to_owned).to_vec());
+        }
+    }
+    csv_table(rows)
 }

@@ -1,18 +1,17 @@
 //! `folkmoot compare`: compares rule sets with common random numbers.
 
 mod export;
-mod json;
 mod text;
 mod verdict;
 
-use super::command_line::Line;
-use super::number_format::once;
+use super::command_line::{Line, file_name};
 use super::run_options::{self, STOP};
 use super::scenario::{self, Edit};
-use super::variant::{self, Files, Variant};
-use super::{EXIT_CODES, Failure, Output, brief, progress};
+use super::variant::{self, Files};
+use super::{EXIT_CODES, Failure, Output, brief, progress, result_folders};
 use crate::experiment::compare::{self as experiment, Contest};
-use crate::metrics::{Columns, waits_by_kind};
+use crate::folder::CHECKPOINT;
+use crate::report::{CompareReport, compared_metrics};
 use crate::scenario::MOST_RUNS;
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -86,7 +85,7 @@ pub struct Args {
     /// Show every metric, not only the ten that differ most
     #[arg(long)]
     all: bool,
-    /// Report which assumptions would change the recommendation if halved or doubled for all rule sets
+    /// CompareReport which assumptions would change the recommendation if halved or doubled for all rule sets
     #[arg(long, conflicts_with_all = ["metrics", "all", "json", "resume", "force"])]
     assumptions: bool,
     /// Number of threads; results do not depend on it [default: one per core]
@@ -108,63 +107,43 @@ pub struct Args {
     pub json: bool,
 }
 
-/// Everything that is told.
-struct Report<'a> {
-    variants: &'a [Variant],
-    replicates: u64,
-    verdict: experiment::Comparison,
-    /// Whether the user chose the metrics with `--metrics`.
-    has_chosen_metrics: bool,
-    /// Whether the text lists every metric, not only those that differ most.
-    shows_all: bool,
-}
-
-/// Compares them.
+/// Compares the rule sets.
 ///
 /// # Errors
 /// What is wrong with the request, a scenario, the folder or the machine.
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let variants = variant::all(&args.files, &args.sets, args.seed)?;
+    let replicates = args.replicates.unwrap_or(u64::from(variants[0].scenario.replicates));
     if args.assumptions {
-        let trials = args.replicates.unwrap_or(u64::from(variants[0].scenario.replicates));
-        return brief::assumptions(&variants, trials, args.threads, args.out.as_deref());
+        return brief::assumptions(&variants, replicates, args.threads, args.out.as_deref());
     }
     if let Some(folder) = &args.out {
-        super::result_folders::refuse_taken(
-            folder,
-            (crate::folder::CHECKPOINT, "comparison"),
-            &export::TABLES,
-            args.force,
-            args.resume,
-        )?;
+        result_folders::refuse_taken(folder, (CHECKPOINT, "comparison"), &export::TABLES, args.force, args.resume)?;
     }
     let scenarios: Vec<_> = variants.iter().map(|variant| variant.scenario.clone()).collect();
-    let metrics = metrics(args, &variants)?;
-    let replicates = args.replicates.unwrap_or(u64::from(scenarios[0].replicates));
+    let metrics = compared_metrics(&variants, &args.metrics)?;
     let contest = Contest { scenarios: &scenarios, metrics: &metrics, replicates, threads: run_options::threads(args.threads) };
     let opened = args.out.as_ref().map(|folder| contest.checkpoint(folder, args.resume)).transpose()?;
     let (mut kept, before) = opened.map_or((None, Vec::new()), |(kept, before)| (Some(kept), before));
     run_options::begin();
     let mut n = before.len() as u64;
     let bar = progress::replicates(replicates, n);
-    let verdict = experiment::compare(&contest, before, &STOP, &mut |round| {
+    let outcome = experiment::compare(&contest, before, &STOP, &mut |round| {
         bar.inc(1);
         n += 1;
         kept.as_mut().map_or(Ok(()), |kept| kept.keep(round))
     });
     bar.finish_and_clear();
-    let verdict = verdict?.ok_or_else(|| interrupted(args, n, replicates))?;
-    let has_chosen_metrics = !args.metrics.is_empty();
-    let report =
-        Report { variants: &variants, replicates, verdict, has_chosen_metrics, shows_all: args.all || has_chosen_metrics };
+    let comparison = outcome?.ok_or_else(|| interrupted(args, n, replicates))?;
+    let report = CompareReport { variants: &variants, replicates, comparison, has_chosen_metrics: !args.metrics.is_empty() };
     let command = command(args, &report);
-    let output = Output::of(args.json, || text::of(&report), || json::of(&report));
+    let output = Output::of(args.json, || text::render(&report, args.all || report.has_chosen_metrics), || &report);
     match &args.out {
         Some(folder) => export::attach(output, &report, &command).deliver(folder, folder)?,
         None => output.print()?,
     };
     kept.map_or(Ok(()), |kept| kept.remove())?;
-    Ok(ExitCode::from(if report.verdict.failed.iter().any(|n| *n > 0) { 3 } else { 0 }))
+    Ok(ExitCode::from(if report.comparison.failed.iter().any(|n| *n > 0) { 3 } else { 0 }))
 }
 
 /// An interruption, and what is left.
@@ -176,28 +155,9 @@ fn interrupted(args: &Args, n: u64, replicates: u64) -> Failure {
     Failure::interrupted(&format!("interrupted after {n} of {replicates} runs of each; nothing is kept\nhint: {hint}"))
 }
 
-/// The columns that all of them have.
-fn metrics(args: &Args, variants: &[Variant]) -> Result<Vec<String>, Failure> {
-    let columns: Vec<Columns> = variants.iter().map(|variant| Columns::of(&variant.scenario)).collect();
-    if args.metrics.is_empty() {
-        let waits = waits_by_kind(&Vec::from_iter(variants.iter().map(|variant| &variant.scenario)));
-        let plain = columns[0].all().filter(|column| column.is_plain()).map(|column| column.id.clone());
-        return Ok(plain.chain(waits.into_iter().map(|(_, id)| id)).collect());
-    }
-    for id in &args.metrics {
-        for (variant, columns) in variants.iter().zip(&columns) {
-            if !columns.all().any(|column| column.id == *id) {
-                let expected = format!("a metric of `{}`", variant.label);
-                return Err(Failure::wrong("--metrics", &format!("`{id}`"), &expected, "`folkmoot metrics` lists them"));
-            }
-        }
-    }
-    Ok(once(args.metrics.iter().cloned()))
-}
-
 /// The line that gives the same results, by bare file names.
-fn command(args: &Args, report: &Report) -> String {
-    let names = args.files.scenarios.iter().map(|path| path.file_name().unwrap_or_default().to_string_lossy());
+fn command(args: &Args, report: &CompareReport) -> String {
+    let names = args.files.scenarios.iter().map(|path| file_name(path));
     let line = Line::of("compare").words(names).option("--with", &args.files.with).sets(&args.sets);
     let line = line.list("--metrics", &args.metrics).option("--seed", [report.variants[0].scenario.seed]);
     line.option("--replicates", [report.replicates]).0

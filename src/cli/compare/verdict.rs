@@ -1,9 +1,10 @@
 //! Selects the differences that matter most, and states them in the verdict that opens the text output.
 
-use super::{Report, text};
-use crate::cli::number_format::{apart, count};
+use crate::cli::number_format::{apart, count, factor, in_currency};
 use crate::experiment::compare::{Contrast, LEVEL, Pair};
-use crate::metrics::{self, Column};
+use crate::metrics;
+use crate::report::CompareReport;
+use folkmoot_base::format;
 
 /// Rows of the table without `--all`.
 const ROWS: usize = 10;
@@ -14,8 +15,8 @@ const STATED: usize = 4;
 /// States in one or two sentences which headline metrics differ significantly, in which direction and by how much.
 ///
 /// Metrics chosen with `--metrics` take the place of the headline metrics.
-pub fn of(report: &Report, pair: &Pair) -> String {
-    let [a, b] = pair.of.map(|which| report.variants[which].label.as_str());
+pub fn sentence(report: &CompareReport, pair: &Pair) -> String {
+    let [a, b] = report.labels(pair);
     let kind = if report.has_chosen_metrics { "chosen" } else { "headline" };
     let (main, others): (Vec<&Contrast>, Vec<&Contrast>) =
         ranked(pair).into_iter().filter(|contrast| is_significant(contrast)).partition(|contrast| is_main(report, contrast));
@@ -29,12 +30,12 @@ pub fn of(report: &Report, pair: &Pair) -> String {
     }
     let number = count(main.len(), &format!("{kind} metric"), &format!("{kind} metrics"));
     let lead = if main.len() > STATED { ". The largest differences" } else { "" };
-    let stated: Vec<String> = main.iter().take(STATED).map(|contrast| stated(report, contrast)).collect();
+    let stated: Vec<String> = main.iter().take(STATED).map(|contrast| describe_difference(report, contrast)).collect();
     format!("Compared with {a}, {b} differs significantly in {number}{lead}: {}.", stated.join("; "))
 }
 
 /// Returns the rows of the short table: the significant headline metrics, then the largest other differences.
-pub fn largest<'p>(report: &Report, pair: &'p Pair) -> Vec<&'p Contrast> {
+pub fn largest<'p>(report: &CompareReport, pair: &'p Pair) -> Vec<&'p Contrast> {
     let mut rows = ranked(pair);
     rows.sort_by_key(|contrast| !(is_significant(contrast) && is_main(report, contrast)));
     rows.truncate(ROWS);
@@ -55,27 +56,37 @@ fn ranked(pair: &Pair) -> Vec<&Contrast> {
     rows
 }
 
-fn is_significant(contrast: &Contrast) -> bool {
+/// Whether a difference is significant after Holm's adjustment.
+pub fn is_significant(contrast: &Contrast) -> bool {
     contrast.p_holm.is_some_and(|p| p <= 1.0 - LEVEL)
 }
 
 /// Whether the verdict is about this metric.
-fn is_main(report: &Report, contrast: &Contrast) -> bool {
-    let metric = metric(report, contrast);
+fn is_main(report: &CompareReport, contrast: &Contrast) -> bool {
+    let metric = report.metric(contrast);
     report.has_chosen_metrics || metric.is_plain() && metric.is_headline
 }
 
-fn metric<'r>(report: &'r Report, contrast: &Contrast) -> &'r Column {
-    &report.verdict.standings[contrast.metric].metric
-}
-
 /// Formats one difference: `median wait for a decision, 41.9 days higher (worse)`.
-fn stated(report: &Report, contrast: &Contrast) -> String {
-    let metric = metric(report, contrast);
+fn describe_difference(report: &CompareReport, contrast: &Contrast) -> String {
+    let metric = report.metric(contrast);
     let is_higher = contrast.paired.is_some_and(|paired| paired.difference > 0.0);
-    let difference = text::difference(report, contrast);
+    let difference = difference(report, contrast);
     let size = difference.split(" (").next().unwrap_or_default().trim_start_matches(['+', '-']);
     let direction = if is_higher { "higher" } else { "lower" };
     let judgement = metric.better.more().map_or("", |more| if more == is_higher { " (better)" } else { " (worse)" });
     format!("{}, {size}{} {direction}{judgement}", metrics::name(&metric.id), apart(metric.unit))
+}
+
+/// The difference with a sign and its interval, all three with the digits that help the largest. Shares are in points.
+pub fn difference(report: &CompareReport, contrast: &Contrast) -> String {
+    let Some(paired) = contrast.paired else { return String::new() };
+    let unit = report.metric(contrast).unit;
+    let factor = factor(unit);
+    let ends = paired.interval.map_or((paired.difference, paired.difference), |interval| (interval.low, interval.high));
+    let size = factor * paired.difference.abs().max(ends.0.abs()).max(ends.1.abs());
+    let places = [99.5, 9.95, 0.095, 0.0095, 0.00095].iter().filter(|bound| 0.0 < size && size < **bound).count();
+    let shown = |number: f64| format::signed(&format::fixed(factor * number, places));
+    let interval = paired.interval.map(|interval| format!(" ({} to {})", shown(interval.low), shown(interval.high)));
+    in_currency(&report.variants[0].scenario.currency, unit, &shown(paired.difference)) + &interval.unwrap_or_default()
 }

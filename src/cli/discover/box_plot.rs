@@ -1,28 +1,28 @@
 //! Prepares the plot of the boxes that `discover` found.
 
-use super::{Report, inputs};
 use crate::discovery::{FinalBox, InputValues, Limit};
 use crate::export::{Chart, Peel, Picture, Region, Side, Spot};
+use crate::report::{DiscoveryReport, discovery::inputs};
 use crate::tables::{Axis, Levels, scale};
 use crate::text::capital;
 use folkmoot_base::format::percent;
 
-/// The whole picture.
-pub fn of<'t>(report: &'t Report) -> Picture<'t> {
+/// Prepares the plot; `command` goes into its caption.
+pub fn picture<'t>(report: &DiscoveryReport, command: &'t str) -> Picture<'t> {
     Picture {
         title: title(report),
         question: String::new(),
         note: format!(
             "{}: {} runs at {} points, {} of them held back. Limits with p above 5 % are dropped.",
-            report.tables.about.name, report.all.runs, report.all.points, report.n_back
+            report.tables.about.name, report.all.runs, report.all.points, report.n_held_out
         ),
-        command: &report.command,
+        command,
         drawn: Chart::Boxes(report.found.boxes.iter().enumerate().map(|(at, found)| region(report, at, found)).collect()),
     }
 }
 
 /// How much more often it happens in the first box.
-fn title(report: &Report) -> String {
+fn title(report: &DiscoveryReport) -> String {
     let id = &report.tables.metrics[report.condition.metric].id;
     let condition = capital(&report.condition.shown.replacen(id.as_str(), &crate::metrics::name(id), 1));
     let percent = |density: Option<f64>| density.map_or_else(|| "none".to_owned(), percent);
@@ -37,11 +37,7 @@ fn title(report: &Report) -> String {
     }
 }
 
-fn name(axis: &Axis) -> &str {
-    &axis.name
-}
-
-fn region(report: &Report, at: usize, found: &FinalBox) -> Region {
+fn region(report: &DiscoveryReport, at: usize, found: &FinalBox) -> Region {
     let way = found.steps.iter().enumerate().map(|(number, step)| {
         let held = found.held.as_ref().and_then(|held| {
             let inside = held.steps[number];
@@ -55,7 +51,7 @@ fn region(report: &Report, at: usize, found: &FinalBox) -> Region {
         held.map_or_else(String::new, |held| format!(" ({} on points that the search did not see)", percent(of(held))))
     };
     Region {
-        words: format!("Box {}: {}", at + 1, inputs::bounds(report.tables, &report.searched.axes, &found.bounds, name)),
+        words: format!("Box {}: {}", at + 1, report.describe(&found.bounds, |axis| &axis.name)),
         note: format!(
             "Density: {} of the runs inside are cases{}. Coverage: {} of all cases are inside{}, with {} of all runs.",
             percent(end.density),
@@ -72,7 +68,7 @@ fn region(report: &Report, at: usize, found: &FinalBox) -> Region {
 }
 
 /// The plane of the two inputs whose limits matter most; where only one has a limit, the next input stands beside it.
-fn plane(report: &Report, at: usize) -> Option<([Side; 2], Vec<Spot>)> {
+fn plane(report: &DiscoveryReport, at: usize) -> Option<([Side; 2], Vec<Spot>)> {
     let (before, found) = (&report.found.boxes[..at], &report.found.boxes[at]);
     let mut ranked = found.restrictions.clone();
     ranked.sort_by(|a, b| a.p.total_cmp(&b.p).then(a.input.cmp(&b.input)));
@@ -82,13 +78,13 @@ fn plane(report: &Report, at: usize) -> Option<([Side; 2], Vec<Spot>)> {
     let &[a, b] = shown.as_slice() else { return None };
     let cases = &report.searched.cases;
     let side = |input: usize| {
-        let axis = &report.tables.axes[report.searched.axes[input]];
+        let axis = report.axis(input);
         let order = class_order(axis, &found.bounds.0[input]);
         (side(axis, &found.bounds.0[input], &order), order)
     };
     let [(one, one_order), (other, other_order)] = [a, b].map(side);
     let place = |input: usize, order: &[usize], point: usize| {
-        let axis = &report.tables.axes[report.searched.axes[input]];
+        let axis = report.axis(input);
         match &cases.inputs[input].values {
             InputValues::Numbers(numbers) => scale(axis).0 * numbers[point],
             InputValues::Classes { of, .. } => order.iter().position(|class| *class == of[point]).unwrap_or(0) as f64,

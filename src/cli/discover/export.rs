@@ -1,10 +1,11 @@
 //! The tables and the plot that `discover` writes.
 
-use super::inputs::{ends, let_in};
-use super::{Report, box_plot};
+use super::box_plot;
 use crate::cli::Output;
 use crate::discovery::{FinalBox, Limit};
 use crate::folder::{OF_BOXES, OF_PEELING, cell, column_names, csv_table};
+use crate::report::DiscoveryReport;
+use crate::report::discovery::inputs::{admitted_values, ends};
 use crate::scenario::Scale;
 use crate::tables::Levels;
 
@@ -14,29 +15,29 @@ pub const BOXES: &str = "boxes.csv";
 pub const PEELING: &str = "peeling.csv";
 
 /// Adds tables and picture; those of an earlier search go.
-pub fn attach<'r>(output: Output<'r>, report: &'r Report) -> Output<'r> {
+pub fn attach<'r>(output: Output<'r>, report: &DiscoveryReport, command: &'r str) -> Output<'r> {
     let limits = report.found.boxes.iter().enumerate().flat_map(|(at, found)| limits(report, at, found));
     let boxes = csv_table(std::iter::once(column_names(OF_BOXES).collect()).chain(limits));
     let mut output = output.file(BOXES, boxes).file(PEELING, peeling(report));
     if !report.found.boxes.is_empty() {
-        output = output.picture("boxes", box_plot::of(report));
+        output = output.picture("boxes", box_plot::picture(report, command));
     }
     // Without a new picture an old one would show other boxes.
     if output.draw().len() == 2 { output.file("plots/boxes.svg", Vec::new()).file("plots/boxes.png", Vec::new()) } else { output }
 }
 
 /// A row for each limit of a box.
-fn limits(report: &Report, at: usize, found: &FinalBox) -> Vec<Vec<String>> {
+fn limits(report: &DiscoveryReport, at: usize, found: &FinalBox) -> Vec<Vec<String>> {
     let held = found.held.as_ref();
     let interval = held.and_then(|held| held.interval(&report.searched.cases, 0.95));
     let row = |restriction: &crate::discovery::Restriction| {
-        let axis = &report.tables.axes[report.searched.axes[restriction.input]];
+        let axis = report.axis(restriction.input);
         let limit = &found.bounds.0[restriction.input];
         let unit = match &axis.levels {
             Levels::Numbers(scale, _) => *scale,
             Levels::Words(..) => Scale::Plain,
         };
-        let values = if matches!(limit, Limit::Among(_)) { let_in(axis, limit).join(" | ") } else { String::new() };
+        let values = if matches!(limit, Limit::Among(_)) { admitted_values(axis, limit).join(" | ") } else { String::new() };
         let mut row = vec![(at + 1).to_string(), report.condition.shown.clone(), axis.path.clone(), unit.word().to_owned()];
         row.extend(ends(limit).map(cell));
         row.extend([values, cell(Some(restriction.p)), cell(Some(restriction.density_without))]);
@@ -53,7 +54,7 @@ fn limits(report: &Report, at: usize, found: &FinalBox) -> Vec<Vec<String>> {
 }
 
 /// A row per box on the way to each that was found, and to one that was no better than chance.
-fn peeling(report: &Report) -> Vec<u8> {
+fn peeling(report: &DiscoveryReport) -> Vec<u8> {
     let mut rows = vec![column_names(OF_PEELING).collect()];
     let found = report.found.boxes.iter().map(|found| (&found.steps, Some(found)));
     let last = report.found.last.iter().map(|ending| (&ending.steps, None));

@@ -1,24 +1,16 @@
 //! `folkmoot discover`: finds the rules and worlds in which a bad outcome occurs.
 
 mod box_plot;
-mod condition;
 mod export;
-mod inputs;
-mod json;
 mod text;
 
-pub use condition::Condition;
-
 use super::command_line::Line;
-use super::number_format::full;
-use super::result_folders::{self, axes, usual_folder};
+use super::result_folders::{self, usual_folder};
 use super::{Failure, Output, messages, usual};
-use crate::discovery::{CaseCount, Criterion, Discovery, Growth, Node, Patience, Search, discover, tree};
-use crate::metrics::Unit;
+use crate::discovery::{Criterion, Patience, Search};
+use crate::report::DiscoveryReport;
 use crate::scenario::{Scale, quantity};
-use crate::tables::Tables;
 use folkmoot_base::format;
-use inputs::SearchSpace;
 use std::path::PathBuf;
 use std::process::ExitCode;
 
@@ -102,107 +94,32 @@ fn share(text: &str) -> Result<f64, String> {
     share.map(|(_, share)| share).ok_or_else(|| "expected a share from 0 to below 1, such as `5%`".to_owned())
 }
 
-/// Everything that is told.
-struct Report<'t> {
-    tables: &'t Tables,
-    condition: &'t Condition,
-    searched: &'t SearchSpace,
-    found: &'t Discovery,
-    tree: &'t Node,
-    /// Everything that was searched or held back.
-    all: CaseCount,
-    /// Points that were held back.
-    n_back: usize,
-    /// The line that gives the same results, in pictures without the place of the folder.
-    command: String,
-    /// The same, to be pasted.
-    again: String,
-}
-
-/// Prints what [`found`] gives, and fails as that does.
+/// Prints what [`analyse`] gives, and fails as that does.
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
-    messages::print(&found(args)?)
+    messages::print(&analyse(args)?)
 }
 
-/// Searches, leaves tables and picture in the folder, and gives what there is to tell.
+/// Searches the results, writes the tables and the plot into their folder, and returns the output.
 ///
 /// # Errors
 /// When it is no finished sweep, the condition cannot be read, or all runs or none meet it.
-pub fn found(args: &Args) -> Result<String, Failure> {
+pub fn analyse(args: &Args) -> Result<String, Failure> {
     let tables = result_folders::open(&args.folder, &[])?;
-    let metrics: Vec<(&str, Option<Unit>)> = tables.metrics.iter().map(|metric| (metric.id.as_str(), metric.unit)).collect();
-    let condition = Condition::parse(&args.condition, "--where", &metrics)?;
-    let inputs = inputs(&tables, args)?;
-    let values = tables.values(&[condition.metric])?.remove(0);
-    refuse_all_or_none(&tables, &condition, &values)?;
-    let searched = inputs::searched(&tables, &inputs, &condition, &values);
-    let patience = Patience { alpha: alpha(args.alpha)?, least: args.min_mass };
     let search = Search {
-        patience,
+        patience: Patience { alpha: args.alpha, least: args.min_mass },
         wanted: args.density.map_or(Criterion::Balance, Criterion::Density),
         most: args.boxes,
         held_back: args.hold_out,
         level: LEVEL,
         seed: args.seed,
     };
-    let found = discover(&searched.cases, search);
-    let tree = tree(&searched.cases, Growth { depth: 3, least: args.min_mass, level: LEVEL, seed: args.seed });
-    let report = Report {
-        tables: &tables,
-        condition: &condition,
-        searched: &searched,
-        found: &found,
-        tree: &tree,
-        all: searched.cases.tally(|_| true),
-        n_back: found.searched.iter().filter(|searched| !**searched).count(),
-        command: command(args, &usual_folder(&tables.about.name)),
-        again: command(args, &args.folder.to_string_lossy()),
-    };
-    let mut output = export::attach(Output::of(args.json, || text::of(&report), || json::of(&report)), &report);
+    let report = DiscoveryReport::new(&tables, &args.folder, &args.condition, &args.inputs, search)?;
+    let output = Output::of(args.json, || text::render(&report, &command(args, &args.folder.to_string_lossy())), || &report);
+    // Plots name the default folder, so that they do not depend on where the results are.
+    let caption = command(args, &usual_folder(&tables.about.name));
+    let mut output = export::attach(output, &report, &caption);
     result_folders::write(&args.folder, output.draw(), true);
     Ok(output.text)
-}
-
-/// What one step takes off, if it is a little.
-fn alpha(share: f64) -> Result<f64, Failure> {
-    if (0.001..=0.5).contains(&share) {
-        return Ok(share);
-    }
-    let hint = "each step removes a small share of the runs: 5 % is usual, 2 % searches more finely";
-    Err(Failure::wrong("--alpha", &format!("{} %", 100.0 * share), "a share between 0.1 % and 50 %", hint))
-}
-
-/// The axes that are searched.
-fn inputs(tables: &Tables, args: &Args) -> Result<Vec<usize>, Failure> {
-    let asked = axes(tables, "--inputs", &args.inputs)?;
-    let all = if asked.is_empty() { (0..tables.axes.len()).collect() } else { asked };
-    let varying: Vec<usize> = all.into_iter().filter(|&axis| tables.axes[axis].varies()).collect();
-    if varying.is_empty() {
-        let place = args.folder.display().to_string();
-        let hint = "`folkmoot sweep` varies rules and worlds; `folkmoot new --experiment` writes an experiment to start from";
-        return Err(Failure::wrong(&place, "results in which nothing was varied", "a sweep", hint));
-    }
-    Ok(varying)
-}
-
-/// There is nothing to search where all runs are cases, or none is.
-fn refuse_all_or_none(tables: &Tables, condition: &Condition, values: &[Option<f64>]) -> Result<(), Failure> {
-    let mut known: Vec<f64> = values.iter().flatten().copied().collect();
-    let id = &tables.metrics[condition.metric].id;
-    let cases = known.iter().filter(|value| condition.holds(**value)).count();
-    if cases > 0 && cases < known.len() {
-        return Ok(());
-    }
-    let expected = "a condition that some runs meet and others do not";
-    if known.is_empty() {
-        return Err(Failure::wrong("--where", &format!("no run with a value of `{id}`"), expected, "choose another metric"));
-    }
-    let found = if cases == 0 { format!("none of {} runs", known.len()) } else { format!("all {} runs", known.len()) };
-    known.sort_by(f64::total_cmp);
-    let unit = tables.metrics[condition.metric].unit;
-    let [low, middle, high] = [0, known.len() / 2, known.len() - 1].map(|at| full(unit, known[at]));
-    let hint = format!("in these results `{id}` ranges from {low} to {high}, with a median of {middle}");
-    Err(Failure::wrong("--where", &found, expected, &hint))
 }
 
 /// The line that gives the same results of a folder.

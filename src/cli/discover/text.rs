@@ -1,34 +1,28 @@
 //! Text output of `discover`, main finding first.
 
-use super::{Report, inputs};
 use crate::cli::number_format::aligned;
 use crate::discovery::{FinalBox, Node, SEARCHES};
-use crate::tables::Axis;
+use crate::report::discovery::{DiscoveryReport, inputs, inputs::short_name};
 use folkmoot_base::format;
 
-/// The whole.
-pub fn of(report: &Report) -> String {
-    let mut text = finding(report) + "\n\n" + &basis(report) + "\n";
+/// Renders the report; `command` reproduces it.
+pub fn render(report: &DiscoveryReport, command: &str) -> String {
+    let mut text = finding(report) + "\n\n" + &describe_search(report) + "\n";
     for (at, found) in report.found.boxes.iter().enumerate() {
-        text += &one(report, at, found);
+        text += &box_section(report, at, found);
     }
-    text += &ending(report);
+    text += &stop_reason(report);
     text += &format!("\nTree, share of runs with {}\n", report.condition.shown);
     if report.tree.parting.is_none() {
         text += "  no split of the points is significant\n";
     } else {
-        branches(report, report.tree, "  ", &mut text);
+        branches(report, &report.tree, "  ", &mut text);
     }
-    text + &format!("\nTo reproduce: {}\n", report.again)
-}
-
-/// In the terminal an axis goes by the name that options take.
-pub fn short(axis: &Axis) -> &str {
-    &axis.short
+    text + &format!("\nTo reproduce: {command}\n")
 }
 
 /// The finding in one sentence.
-fn finding(report: &Report) -> String {
+fn finding(report: &DiscoveryReport) -> String {
     let condition = &report.condition.shown;
     let everywhere = percent(report.all.density());
     let Some(found) = report.found.boxes.first() else {
@@ -38,7 +32,7 @@ fn finding(report: &Report) -> String {
             report.all.runs
         );
     };
-    let words = inputs::bounds(report.tables, &report.searched.axes, &found.bounds, short);
+    let words = report.describe(&found.bounds, short_name);
     let held =
         found.held.as_ref().map_or_else(String::new, |held| format!(" ({} in the hold-out set)", percent(held.inside.density())));
     format!(
@@ -50,11 +44,11 @@ fn finding(report: &Report) -> String {
     )
 }
 
-fn basis(report: &Report) -> String {
+fn describe_search(report: &DiscoveryReport) -> String {
     let cases = &report.searched.cases;
     let names: Vec<&str> = report.searched.axes.iter().map(|&axis| report.tables.axes[axis].short.as_str()).collect();
     let mut text = format!("{}: {} points over {}", report.tables.about.name, cases.len(), names.join(", "));
-    text += &match report.n_back {
+    text += &match report.n_held_out {
         0 => ", all of them searched: a hold-out set was not requested, or there are too few points for one.".to_owned(),
         back => format!("; {back} were held out, the others searched."),
     };
@@ -64,10 +58,9 @@ fn basis(report: &Report) -> String {
     text
 }
 
-fn one(report: &Report, at: usize, found: &FinalBox) -> String {
-    let (tables, axes) = (report.tables, &report.searched.axes);
+fn box_section(report: &DiscoveryReport, at: usize, found: &FinalBox) -> String {
     let step = &found.step;
-    let mut text = format!("\nBox {}: {}\n", at + 1, inputs::bounds(tables, axes, &found.bounds, short));
+    let mut text = format!("\nBox {}: {}\n", at + 1, report.describe(&found.bounds, short_name));
     let held = found.held.as_ref();
     let after = if at == 0 { "" } else { ", not counting those in earlier boxes" };
     let density = held.map_or_else(String::new, |held| {
@@ -85,13 +78,13 @@ fn one(report: &Report, at: usize, found: &FinalBox) -> String {
     text += &aligned(rows.map(|(name, value, what, held)| [name.to_owned(), value, what, held]));
     let mut limits = vec![["  limit", "p", "density without it"].map(str::to_owned)];
     for limit in &found.restrictions {
-        let words = inputs::limit(&tables.axes[axes[limit.input]], &found.bounds.0[limit.input], short);
+        let words = inputs::limit(report.axis(limit.input), &found.bounds.0[limit.input], short_name);
         limits.push([format!("  {words}"), format::p_value(limit.p), percent(Some(limit.density_without))]);
     }
     text + &aligned(limits)
 }
 
-fn ending(report: &Report) -> String {
+fn stop_reason(report: &DiscoveryReport) -> String {
     let Some(ending) = &report.found.last else { return String::new() };
     let these = if report.found.boxes.len() == 1 { "this" } else { "these" };
     match report.found.boxes.len() {
@@ -107,11 +100,11 @@ fn ending(report: &Report) -> String {
     }
 }
 
-fn branches(report: &Report, node: &Node, indent: &str, text: &mut String) {
+fn branches(report: &DiscoveryReport, node: &Node, indent: &str, text: &mut String) {
     let Some(parting) = &node.parting else { return };
-    let axis = &report.tables.axes[report.searched.axes[parting.input]];
+    let axis = report.axis(parting.input);
     for (limit, way) in parting.limits.iter().zip(&parting.ways) {
-        let words = inputs::limit(axis, limit, short);
+        let words = inputs::limit(axis, limit, short_name);
         *text += &format!("{indent}{words}: {} of {} runs\n", percent(way.tally.density()), way.tally.runs);
         branches(report, way, &format!("{indent}    "), text);
     }

@@ -1,6 +1,5 @@
 //! Text reports that several commands share.
 
-pub(super) mod finding;
 pub(super) mod rule_effect;
 pub(super) mod run_text;
 pub(super) mod stage_table;

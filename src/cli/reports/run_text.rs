@@ -1,4 +1,4 @@
-//! Reports an experiment's results as text or one JSON object.
+//! Text output of `run` and `replay`: the metrics, grouped by the question that they answer.
 
 use crate::cli::number_format::{aligned, count, full, in_currency, is_percent, suffix, value};
 use crate::cli::rule_effect::answer;
@@ -6,16 +6,13 @@ use crate::cli::stage_table;
 use crate::cli::trace_text::wrapped;
 use crate::experiment::RunResults;
 use crate::folder::Finding;
-use crate::metrics::{Column, StageTotals, Topic, Unit};
-use crate::runs::MODEL_VERSION;
+use crate::metrics::{Column, Topic, Unit};
+use crate::report::RunReport;
 use crate::scenario::Scenario;
 use crate::stats::{Interval, Method, Summary};
 use crate::story::words::length;
-use serde::{Serialize, Serializer};
 
-pub use crate::report::json::{difference as of_pairs, merge as with, seed as in_json, summary as numbers};
-
-/// Metrics that are told with what made them so: the words before that, and the metrics that say it.
+/// Metrics that are broken down by cause: the id, the opening words, and the metric and name of each cause.
 const CAUSES: [(&str, &str, [(&str, &str); 3]); 2] = [
     ("captured", "By", [("captured_by_harm", "harm"), ("captured_by_control", "control"), ("captured_by_drain", "drain")]),
     (
@@ -25,9 +22,9 @@ const CAUSES: [(&str, &str, [(&str, &str); 3]); 2] = [
     ),
 ];
 
-/// The whole summary for people: what came out of the scenario, with the line to paste; `all` metrics of the whole organisation, or the
-/// first that a newcomer asks for.
-pub fn in_words(finished: &RunResults, scenario: &Scenario, again: &str, all: bool) -> String {
+/// Renders the summary with the headline metrics, or `all` organisation-wide ones. `again` is the command that reproduces it.
+pub fn render(report: &RunReport, scenario: &Scenario, again: &str, all: bool) -> String {
+    let finished = report.results;
     let mut text = format!("{}\n", scenario.name);
     if !scenario.question.is_empty() {
         text += &format!("{}\n", scenario.question);
@@ -45,13 +42,13 @@ pub fn in_words(finished: &RunResults, scenario: &Scenario, again: &str, all: bo
     let attacked = scenario.organisation.adversary.is_some();
     text += &caveats(&finished.findings, scenario);
     let first = |metric: &Column| metric.is_headline && (attacked || metric.topic != Topic::Theft);
-    let told = plain.clone().filter(|finding| all || first(&finding.metric));
+    let shown = plain.clone().filter(|finding| all || first(&finding.metric));
     text +=
-        &by_question(told.clone().map(|finding| (finding.metric.topic, row(finding, finished, &scenario.currency))).collect());
-    text += &stage_table::in_words(scenario, &finished.stages);
+        &by_question(shown.clone().map(|finding| (finding.metric.topic, row(finding, finished, &scenario.currency))).collect());
+    text += &stage_table::render(scenario, report);
     text += "\n";
     if !all {
-        let (n, of) = (told.count(), plain.count());
+        let (n, of) = (shown.count(), plain.count());
         text += &format!("{n} of {of} metrics; add --resume --all to print them all without simulating again.\n");
     }
     text + &format!("summary.csv also has metrics for each group and kind of decision.\nTo reproduce: {again}\n")
@@ -59,12 +56,12 @@ pub fn in_words(finished: &RunResults, scenario: &Scenario, again: &str, all: bo
 
 /// Why an organisation may look safe and quick that only does nothing, or drained when little was taken.
 fn caveats(findings: &[Finding], scenario: &Scenario) -> String {
-    const MUCH: f64 = 0.2;
-    let undecided = mean(findings, "open_at_horizon_share").filter(|share| *share >= MUCH).map(|share| {
+    const NOTABLE_SHARE: f64 = 0.2;
+    let undecided = mean(findings, "open_at_horizon_share").filter(|share| *share >= NOTABLE_SHARE).map(|share| {
         let share = full(Unit::Share, share);
         format!("{share} of all proposals were never decided. This can make waits, error rates and turnout look better.")
     });
-    let unfunded = mean(findings, "unfunded_share").filter(|share| *share >= MUCH).map(|share| {
+    let unfunded = mean(findings, "unfunded_share").filter(|share| *share >= NOTABLE_SHARE).map(|share| {
         format!("{} of accepted proposals, good or harmful, were not carried out for lack of money.", full(Unit::Share, share))
     });
     let locked = mean(findings, "ended_locked").filter(|share| *share > 0.0).map(|share| {
@@ -126,7 +123,7 @@ fn row(finding: &Finding, finished: &RunResults, currency: &str) -> [String; 4] 
     [name, mean, interval(metric.unit, summary), definition + &note]
 }
 
-/// What made a metric so, and in how many of all runs; empty where nothing did.
+/// Lists the causes of a metric with their shares of runs; empty if it has none.
 fn cause(id: &str, findings: &[Finding]) -> String {
     let Some((_, start, parts)) = CAUSES.iter().find(|(of, ..)| *of == id) else { return String::new() };
     let part = |(id, name): &(&str, &str)| {
@@ -137,7 +134,7 @@ fn cause(id: &str, findings: &[Finding]) -> String {
     if parts.is_empty() { String::new() } else { format!(" {start} {} of runs.", parts.join(", ")) }
 }
 
-/// The interval; where nothing was seen, what may still be.
+/// Formats the interval, or the one-sided bound if all runs agree.
 fn interval(unit: Unit, summary: &Summary) -> String {
     let Some(Interval { low, high, method }) = summary.interval else {
         return if summary.n == 1 { "(one run)" } else { "(same in all runs)" }.to_owned();
@@ -148,48 +145,6 @@ fn interval(unit: Unit, summary: &Summary) -> String {
         true => format!("(at least {}{percent})", value(unit, low)),
         false if high <= low => "(in every run)".to_owned(),
         false => format!("({} to {})", value(unit, low), value(unit, high)),
-    }
-}
-
-/// The summary as one object.
-pub fn as_json<'a>(finished: &'a RunResults, scenario: &'a Scenario) -> impl Serialize {
-    RunJson {
-        scenario: &scenario.name,
-        seed: scenario.seed,
-        replicates: finished.runs.total(),
-        model_version: MODEL_VERSION,
-        metrics: InOrder(|| finished.findings.iter().map(|found| (&found.metric.id, numbers(found.summary.as_ref())))),
-        stages: &finished.stages,
-        stands_out: stage_table::stands_out(scenario, &finished.stages),
-        runs_failed: finished.runs.failed(),
-    }
-}
-
-#[derive(Serialize)]
-struct RunJson<'a, M> {
-    scenario: &'a str,
-    #[serde(serialize_with = "crate::report::json::serialize_seed")]
-    seed: u64,
-    replicates: u64,
-    model_version: &'a str,
-    metrics: M,
-    stages: &'a [StageTotals],
-    stands_out: Option<String>,
-    runs_failed: u64,
-}
-
-/// Names with their values, as an object that keeps their order; they are made while it is written.
-pub struct InOrder<F>(pub F);
-
-impl<F, I, K, V> Serialize for InOrder<F>
-where
-    F: Fn() -> I,
-    I: Iterator<Item = (K, V)>,
-    K: Serialize,
-    V: Serialize,
-{
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        serializer.collect_map(self.0())
     }
 }
 

@@ -10,18 +10,18 @@ use crate::stats::sensitivity::Measure;
 use crate::text::capital;
 
 /// Outcomes that are drawn.
-const MOST: usize = 6;
+const MAX_DRAWN: usize = 6;
 
-/// What it is drawn from; `again` is the line that gives it.
-pub fn of<'a>(answer: &'a Sensitivity, again: &'a str) -> Picture<'a> {
-    let drawn = &answer.findings[..answer.findings.len().min(MOST)];
+/// Prepares the plot; `again` is the command that reproduces it.
+pub fn picture<'a>(answer: &'a Sensitivity, again: &'a str) -> Picture<'a> {
+    let drawn = &answer.findings[..answer.findings.len().min(MAX_DRAWN)];
     let more = answer.findings.len() - drawn.len();
     let more = if more > 0 { format!(" {more} more stand in sensitivity.csv.") } else { String::new() };
     let warnings: String = text::warnings(answer, drawn).iter().map(|warning| format!(" Mind that {warning}.")).collect();
     Picture {
         title: title(answer),
         question: answer.swept.tables.about.question.clone(),
-        note: text::rests_on(answer) + &more + &warnings,
+        note: text::describe_method(answer) + &more + &warnings,
         command: again,
         drawn: Chart::Influences(drawn.iter().map(|finding| outcome(answer, finding)).collect()),
     }
@@ -29,8 +29,8 @@ pub fn of<'a>(answer: &'a Sensitivity, again: &'a str) -> Picture<'a> {
 
 /// What the first outcome that depends on anything depends on most.
 fn title(answer: &Sensitivity) -> String {
-    let told = |finding: &&Dependence| finding.ranking.iter().any(|input| finding.told(*input).is_some());
-    let finding = answer.findings.iter().find(told).unwrap_or(&answer.findings[0]);
+    let has_effect = |finding: &&Dependence| finding.ranking.iter().any(|input| finding.told(*input).is_some());
+    let finding = answer.findings.iter().find(has_effect).unwrap_or(&answer.findings[0]);
     let metric = capital(&name(&finding.metric.id));
     let most = finding.ranking.iter().find(|input| finding.told(**input).is_some());
     most.map_or_else(
@@ -52,7 +52,7 @@ fn outcome(answer: &Sensitivity, finding: &Dependence) -> (Ranking<Influence>, O
         };
         finding.ranking.iter().filter_map(of).collect::<Vec<Influence>>()
     };
-    let rows = dots(text::shown(&answer.way)[0].0, Some(Measure::Floor));
+    let rows = dots(text::measures(&answer.way)[0].0, Some(Measure::Floor));
     let (what, beside) = match answer.way {
         Way::Walks(_) => {
             let spread = |input: &usize| {

@@ -2,12 +2,13 @@
 
 mod chart;
 mod folder;
-mod json;
-mod rules;
+mod one_at_a_time;
+mod rule_changes_text;
 mod text;
-mod tornado;
+mod tornado_chart;
+mod tornado_text;
 
-pub use folder::told;
+pub use folder::analyse_sweep;
 
 use super::Failure;
 use super::scenario::{self, Edit};
@@ -124,36 +125,28 @@ pub struct Args {
     pub json: bool,
 }
 
-/// Does what the arguments say.
+/// Runs the analysis that fits the target.
 ///
 /// # Errors
 /// What is wrong with the request, the folder, the experiment or the machine.
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let (replicates, seed, out, force) = (args.replicates.is_some(), args.seed.is_some(), args.out.is_some(), args.force);
-    let only = |what: &str, given: &[(&str, bool)], hint: &str| match given.iter().find(|(_, given)| *given) {
-        Some((option, _)) => Err(Failure::wrong(
-            "the command line",
-            &format!("`{option}` and {what}"),
-            &format!("{what} without this option"),
-            hint,
-        )),
-        None => Ok(()),
+    let reject = |what: &str, given: &[(&str, bool)], hint: &str| {
+        let Some((option, _)) = given.iter().find(|(_, given)| *given) else { return Ok(()) };
+        Err(Failure::wrong("the command line", &format!("`{option}` and {what}"), &format!("{what} without this option"), hint))
     };
     let of_scenario = [("--all", args.all), ("--rules", args.rules), ("--set", !args.sets.is_empty())];
     if args.target.is_dir() {
         let hint = "omit the option: it does not apply to results that already exist";
-        only("a folder", &of_scenario, hint)?;
-        only("a folder", &[("--replicates", replicates), ("--seed", seed), ("--out", out), ("--force", force)], hint)?;
-        return folder::of_folder(args, &args.target);
+        reject("a folder", &of_scenario, hint)?;
+        reject("a folder", &[("--replicates", replicates), ("--seed", seed), ("--out", out), ("--force", force)], hint)?;
+        return folder::run_on_folder(args, &args.target);
     }
     if is_experiment(&args.target) {
-        only(
-            "an experiment",
-            &of_scenario,
-            "`--all`, `--rules` and `--set` apply only to a scenario; edit the experiment or its scenario instead",
-        )?;
-        return folder::of_experiment(args);
+        let hint = "`--all`, `--rules` and `--set` apply only to a scenario; edit the experiment or its scenario instead";
+        reject("an experiment", &of_scenario, hint)?;
+        return folder::run_on_experiment(args);
     }
-    only("a scenario", &[("--force", force)], "omit the option: the table and the plot are always replaced")?;
-    if args.rules { rules::of_rules(args) } else { tornado::of_scenario(args) }
+    reject("a scenario", &[("--force", force)], "omit the option: the table and the plot are always replaced")?;
+    if args.rules { one_at_a_time::run_rule_changes(args) } else { one_at_a_time::run_tornado(args) }
 }

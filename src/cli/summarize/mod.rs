@@ -1,14 +1,13 @@
 //! `folkmoot summarize`: summarises the tables of a result folder by setting.
 
-mod json;
 mod text;
 
-use super::result_folders::{self, axes};
-use super::{Failure, Output, messages};
+use super::{Failure, Output, messages, result_folders};
 use crate::export::answers;
 use crate::folder::{CONTRASTS, SETTINGS, SUMMARY};
+use crate::report::summary::{SummaryReport, answer_each};
 use crate::scenario::{Scale, quantity};
-use crate::tables::{Answer, Question, Settings, Tables, answer};
+use crate::tables::{Question, Settings};
 use std::path::PathBuf;
 use std::process::ExitCode;
 
@@ -85,70 +84,34 @@ pub struct Args {
     pub json: bool,
 }
 
-/// Everything that is told.
-struct Report<'t> {
-    tables: &'t Tables,
-    settings: &'t Settings,
-    question: Question,
-    /// Whether somebody chose the baseline.
-    chosen: bool,
-    /// One per metric that is told.
-    answers: Vec<&'t Answer>,
-}
-
-/// Prints what [`summed`] gives, and fails as that does.
+/// Prints what [`analyse`] gives, and fails as that does.
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
-    messages::print(&summed(args)?)
+    messages::print(&analyse(args)?)
 }
 
-/// Sums them up, leaves tables in the folder, and gives what there is to tell.
+/// Summarises the results, writes the tables into their folder, and returns the output.
 ///
 /// # Errors
 /// When it is no finished result folder, or an axis or a metric is not there.
-pub fn summed(args: &Args) -> Result<String, Failure> {
+pub fn analyse(args: &Args) -> Result<String, Failure> {
     let zone = zone(&args.zone)?;
     let tables = result_folders::open(&args.folder, &args.worlds)?;
-    let by = if args.by.is_empty() { tables.levers() } else { axes(&tables, "--by", &args.by)? };
-    let settings = Settings::of(&tables, &by)?;
-    let chosen = match args.baseline.as_slice() {
-        [] => authors(&tables, &settings)?,
-        parts => Some(baseline(&tables, &settings, parts)?),
-    };
-    let baseline = chosen.unwrap_or(0);
-    let told = result_folders::metrics(&tables, &args.metrics)?;
-    let question = Question { baseline, zone };
-    let writes = !by.is_empty() && (args.force || [SETTINGS, CONTRASTS].iter().any(|name| !args.folder.join(name).exists()));
-    let answered = if writes {
-        every(&tables, &settings, question)?
-    } else {
-        let values = tables.values(&told)?;
-        told.iter().zip(&values).map(|(metric, values)| answer(&tables, &settings, *metric, values, question)).collect()
-    };
-    let of = |metric: &usize| answered.iter().find(|answer| answer.metric == *metric);
-    let answers = told.iter().filter_map(of).collect();
-    let report = Report { tables: &tables, settings: &settings, question, chosen: chosen.is_some(), answers };
-    let text = Output::of(args.json, || text::of(&report), || json::of(&report)).text;
-    if writes {
-        let files = [
-            (SETTINGS, answers::settings(&tables, &settings, &answered)),
-            (CONTRASTS, answers::contrasts(&tables, &settings, &answered, baseline)),
-        ];
+    let report = SummaryReport::new(&tables, &args.metrics, &args.by, &args.baseline, zone)?;
+    let SummaryReport { settings, question, .. } = &report;
+    let all_metrics = Vec::from_iter(0..tables.metrics.len());
+    if !settings.by.is_empty() && (args.force || [SETTINGS, CONTRASTS].iter().any(|name| !args.folder.join(name).exists())) {
+        let is_complete = report.answers.iter().map(|answer| &answer.metric).eq(&all_metrics);
+        let all = if is_complete { &report.answers } else { &answer_each(&tables, settings, &all_metrics, *question)? };
+        let contrasts = answers::contrasts(&tables, settings, all, question.baseline);
+        let files = [(SETTINGS, answers::settings(&tables, settings, all)), (CONTRASTS, contrasts)];
         result_folders::write(&args.folder, &files, args.force);
     }
     if !args.folder.join(SUMMARY).exists() {
-        let points = Settings::of(&tables, &(0..tables.axes.len()).collect::<Vec<usize>>())?;
-        let answered = every(&tables, &points, Question { baseline: 0, ..question })?;
-        let bytes = answers::summary(&tables, &points, &answered);
-        result_folders::write(&args.folder, &[(SUMMARY, bytes)], false);
+        let points = Settings::of(&tables, &Vec::from_iter(0..tables.axes.len()))?;
+        let all = answer_each(&tables, &points, &all_metrics, Question { baseline: 0, zone })?;
+        result_folders::write(&args.folder, &[(SUMMARY, answers::summary(&tables, &points, &all))], false);
     }
-    Ok(text)
-}
-
-/// What every metric says of these settings.
-fn every(tables: &Tables, settings: &Settings, question: Question) -> Result<Vec<Answer>, Failure> {
-    let mut all = Vec::new();
-    tables.each_metric(|metric, values| all.push(answer(tables, settings, metric, values, question)))?;
-    Ok(all)
+    Ok(Output::of(args.json, || text::render(&report), || &report).text)
 }
 
 fn zone(text: &str) -> Result<f64, Failure> {
@@ -157,37 +120,4 @@ fn zone(text: &str) -> Result<f64, Failure> {
     let hint = "`--zone 1%` treats a difference of one percentage point as unimportant";
     let wrong = || Failure::wrong("--zone", &format!("`{text}`"), "a share between 0 and 1", hint);
     share.map(|(_, share)| share).ok_or_else(wrong)
-}
-
-/// The baseline that the experiment names, as far as its levers are told apart; `None` if it names none.
-fn authors(tables: &Tables, settings: &Settings) -> Result<Option<usize>, Failure> {
-    let said = tables.about.baseline.iter();
-    let asked = said.filter(|(path, _)| tables.axis(path).is_some_and(|axis| settings.by.contains(&axis)));
-    let parts: Vec<String> = asked.map(|(path, value)| format!("{path}={value}")).collect();
-    if parts.is_empty() { Ok(None) } else { baseline(tables, settings, &parts).map(Some) }
-}
-
-/// The setting that these `PATH=VALUE` describe.
-fn baseline(tables: &Tables, settings: &Settings, parts: &[String]) -> Result<usize, Failure> {
-    let example: Vec<String> =
-        settings.words(tables, 0).split(", ").map(|part| format!("--baseline '{}'", part.replacen(" = ", "=", 1))).collect();
-    let hint = format!("for example `{}`", example.join(" "));
-    let wrong = |found: &str, expected: &str| Failure::wrong("--baseline", found, expected, &hint);
-    let mut wanted: Vec<(usize, &str)> = Vec::new();
-    for part in parts {
-        let Some((path, value)) = part.split_once('=') else { return Err(wrong(&format!("`{part}`"), "PATH=VALUE")) };
-        let axis = tables.axis(path.trim()).ok_or_else(|| tables.no_axis("--baseline", path.trim()))?;
-        let Some(place) = settings.by.iter().position(|by| *by == axis) else {
-            return Err(wrong(&format!("`{}`, by which the settings are not grouped", path.trim()), "an axis of the settings"));
-        };
-        wanted.push((place, value.trim()));
-    }
-    let same = |cell: &str, value: &str| cell == value || quantity(cell).is_some_and(|one| quantity(value) == Some(one));
-    let fits = |cells: &Vec<String>| wanted.iter().all(|(place, value)| same(&cells[*place], value));
-    let mut fitting = (0..settings.len()).filter(|&setting| fits(&settings.cells[setting]));
-    match (fitting.next(), fitting.next()) {
-        (Some(only), None) => Ok(only),
-        (None, _) => Err(wrong(&format!("`{}`", parts.join(", ")), "a setting that was run")),
-        (Some(_), Some(_)) => Err(wrong(&format!("`{}`, which several settings have", parts.join(", ")), "one setting")),
-    }
 }

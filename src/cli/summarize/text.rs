@@ -1,21 +1,21 @@
 //! Text output of `summarize`: the main finding, then a table per metric.
 
-use super::Report;
-use crate::cli::finding::{Evidence, bracket, can_be_told, lines};
 use crate::cli::number_format::{aligned, behind, full, listed, mark, suffix, value};
 use crate::export::survey::shown_settings;
 use crate::metrics::Better;
-use crate::scenario::shown;
+use crate::report::SummaryReport;
+use crate::report::evidence::{bracket, has_replicates, is_testable, lines};
 use crate::stats::Sight;
 use crate::story::words::list;
 use crate::tables::{Answer, Measure, Over};
 use folkmoot_base::format;
 
-/// The whole.
-pub fn of(report: &Report) -> String {
-    let one = |answer: &&Answer| found(report, answer, lines) + &regret(report, answer);
-    let mut text = if report.settings.along.is_empty() { report.answers.iter().map(one).collect() } else { linked(report) };
-    text += &format!("\n{}\n", basis(report));
+/// Renders the report.
+pub fn render(report: &SummaryReport) -> String {
+    let one = |answer: &Answer| lines(&report.evidence(answer)) + &regret(report, answer);
+    let mut text =
+        if report.settings.along.is_empty() { report.answers.iter().map(one).collect() } else { confounding_note(report) };
+    text += &format!("\n{}\n", describe_runs(report));
     for answer in &report.answers {
         text += &format!("\n{}\n{}", heading(&report.tables.metrics[answer.metric]), aligned(table(report, answer)));
     }
@@ -26,25 +26,9 @@ pub fn of(report: &Report) -> String {
     text
 }
 
-/// What is said of a metric at all settings.
-pub fn found<T>(report: &Report, answer: &Answer, say: impl Fn(&Evidence) -> T) -> T {
-    let settings = report.settings;
-    let levers: Vec<&str> = settings.by.iter().map(|&axis| report.tables.axes[axis].short.as_str()).collect();
-    let cells: Vec<Vec<String>> = settings.cells.iter().map(|cells| cells.iter().map(|cell| shown(cell)).collect()).collect();
-    say(&Evidence {
-        measure: &report.tables.metrics[answer.metric],
-        sights: &answer.sights,
-        runs: &answer.runs,
-        levers: &levers,
-        settings: &cells,
-    })
-}
-
-/// Why nothing can be said of levers with which others differ.
-fn linked(report: &Report) -> String {
-    let names =
-        |axes: &[usize]| axes.iter().map(|&axis| report.tables.axes[axis].short.as_str()).collect::<Vec<&str>>().join(", ");
-    let (by, along) = (names(&report.settings.by), names(&report.settings.along));
+/// Explains that the grouping levers are confounded with others.
+fn confounding_note(report: &SummaryReport) -> String {
+    let [by, along] = [&report.settings.by, &report.settings.along].map(|axes| report.axis_names(axes).join(", "));
     format!(
         "Settings of {by} also differ in {along}: this design cannot separate their effects. `--by {},{}` groups by \
              all of them.\n",
@@ -54,7 +38,7 @@ fn linked(report: &Report) -> String {
 }
 
 /// Which setting is the safest choice, where that is not the one with the best mean.
-fn regret(report: &Report, answer: &Answer) -> String {
+fn regret(report: &SummaryReport, answer: &Answer) -> String {
     let Some((safest, regret)) = answer.least_regret().filter(|(safest, _)| answer.best().is_some_and(|best| best != *safest))
     else {
         return String::new();
@@ -64,9 +48,9 @@ fn regret(report: &Report, answer: &Answer) -> String {
     format!("  Least regret: {settings}, at most {} behind the best setting in any world.\n", full(unit, regret))
 }
 
-/// What the numbers rest on.
-fn basis(report: &Report) -> String {
-    let (tables, settings) = (report.tables, report.settings);
+/// Describes the runs, the intervals and the marks.
+fn describe_runs(report: &SummaryReport) -> String {
+    let (tables, settings) = (report.tables, &report.settings);
     let (n, runs) = (settings.len(), tables.n_rows());
     let names: Vec<String> = settings.by.iter().map(|&axis| tables.axes[axis].short.clone()).collect();
     let of = if names.is_empty() { "runs of one scenario".to_owned() } else { format!("{n} settings of {}", list(&names)) };
@@ -77,19 +61,19 @@ fn basis(report: &Report) -> String {
         let are = if tables.failed == 1 { "is" } else { "are" };
         text += &format!("{} failed and {are} not counted. ", counted(tables.failed as usize, "run"));
     }
-    if report.answers.iter().any(|answer| has_several(answer)) {
+    if report.answers.iter().any(|answer| has_replicates(&answer.sights)) {
         let over = match settings.over {
             Over::Draws => "draws of the other levers, which are held at their mean",
             over => over.word(),
         };
         text += &format!("In brackets: 95 % intervals of the mean over {over}.");
     }
-    if n > 1 && (report.chosen || report.answers.iter().any(|answer| has_several(answer))) {
+    if n > 1 && (report.has_chosen_baseline || report.answers.iter().any(|answer| has_replicates(&answer.sights))) {
         let zone = format::trimmed(100.0 * report.question.zone, 6);
         let from = settings.shown(tables, report.question.baseline);
-        let dice = if settings.are_paired() { ", with common random numbers" } else { "" };
-        text += &format!("\nDifferences are from {from}{dice}");
-        if report.answers.iter().any(|answer| answer.best().is_some() && can_be_told(&answer.sights)) {
+        let pairing = if settings.are_paired() { ", with common random numbers" } else { "" };
+        text += &format!("\nDifferences are from {from}{pairing}");
+        if report.answers.iter().any(|answer| answer.best().is_some() && is_testable(&answer.sights)) {
             text += &format!(
                 "; p is Holm-adjusted over the settings; near: within {zone} % of the best at 95 % confidence.\n* \
                      best mean; ~ not significantly worse. Unmarked settings are worse than the best (95 % simultaneous \
@@ -115,12 +99,12 @@ fn heading(measure: &Measure) -> String {
     format!("{}{unit}{way}", measure.id)
 }
 
-/// A row per setting. What one run cannot tell has no column.
-fn table(report: &Report, answer: &Answer) -> Vec<Vec<String>> {
+/// A row per setting. Columns that need several runs are omitted if there is only one.
+fn table(report: &SummaryReport, answer: &Answer) -> Vec<Vec<String>> {
     let measure = &report.tables.metrics[answer.metric];
-    let (n, several) = (report.settings.len(), has_several(answer));
+    let (n, several) = (report.settings.len(), has_replicates(&answer.sights));
     let has_best = n > 1 && several && !answer.near.is_empty();
-    let differs = n > 1 && (several || report.chosen);
+    let differs = n > 1 && (several || report.has_chosen_baseline);
     let mut header: Vec<String> = report.settings.by.iter().map(|&axis| report.tables.axes[axis].short.clone()).collect();
     let names: &[&str] = if several { &["n", "mean", "by", "sd", "5 %", "25 %", "median", "75 %", "95 %"] } else { &["value"] };
     header.extend(names.iter().map(|name| (*name).to_owned()));
@@ -134,7 +118,7 @@ fn table(report: &Report, answer: &Answer) -> Vec<Vec<String>> {
     }
     let mut rows = vec![header];
     for (setting, mut row) in shown_settings(&report.settings.cells[..listed(n)]).into_iter().enumerate() {
-        let cells = cells(measure, &answer.sights[setting], can_be_told(&answer.sights));
+        let cells = statistics_cells(measure, &answer.sights[setting], is_testable(&answer.sights));
         row.extend(if several { cells.to_vec() } else { vec![cells[1].clone()] });
         if differs {
             row.extend(difference(measure, answer, setting).into_iter().take(if several { 2 } else { 1 }));
@@ -149,12 +133,7 @@ fn table(report: &Report, answer: &Answer) -> Vec<Vec<String>> {
     rows
 }
 
-/// Whether any setting has more than one run.
-fn has_several(answer: &Answer) -> bool {
-    answer.sights.iter().filter_map(|sight| sight.summary).any(|summary| summary.n > 1)
-}
-
-fn cells(measure: &Measure, sight: &Sight, marked: bool) -> [String; 9] {
+fn statistics_cells(measure: &Measure, sight: &Sight, marked: bool) -> [String; 9] {
     let Some(summary) = &sight.summary else {
         let mut cells = [const { String::new() }; 9];
         (cells[0], cells[1]) = ("0".to_owned(), "no value".to_owned());

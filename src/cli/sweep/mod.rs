@@ -38,22 +38,21 @@
 //!       volumes: [{ name: data, persistentVolumeClaim: { claimName: YOUR_SHARED_CLAIM } }]
 //! ```
 
-mod analysis;
 mod dry_run;
+pub mod execution;
 mod forward;
-mod json;
 mod shard;
 mod slurm;
 mod text;
 
-use super::command_line::Line;
-use super::progress::Bar;
-use super::run_options::{self, STOP, WorkArgs};
+use super::command_line::{Line, file_name};
+use super::run_options::{self, WorkArgs};
 use super::{EXIT_CODES, Failure, Output, messages};
-use crate::experiment::sweep::{self, SweepRequest, SweepResults};
-use crate::experiment::{Conclusion, How};
+use crate::experiment::How;
+use crate::experiment::sweep::{self, SweepRequest};
 use crate::folder::{Mode, SHARDS, refuse_format};
 use crate::plan::{Instead, Plan, Shard};
+use crate::report::DryRunReport;
 use crate::scenario::MOST_RUNS;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -183,23 +182,23 @@ pub struct Args {
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let plan = Plan::load(&args.experiment, Instead { seed: args.seed, replicates: args.replicates })?;
     super::scenario::warn(&plan.warnings);
-    analysis::foresee(&plan, &args.experiment)?;
+    execution::check_cases(&plan, &args.experiment)?;
     if args.dry_run {
-        return dry_run::tell(&plan, args.running.threads(), args.json);
+        let threads = run_options::threads(args.running.threads);
+        let report = DryRunReport::new(&plan, threads);
+        return Output::of(args.json, || dry_run::render(&plan, threads, &report.estimate), || &report).print();
     }
     let whole = args.out.clone().unwrap_or_else(|| Path::new("output").join(&plan.name));
     match sweep::ensure_shards_of_current_model(&whole) {
         Err(_) if args.running.filling.force => {
-            super::messages::say(
-                "warning: this folder has shards from another model version; run all of them again before `merge`",
-            );
+            messages::say("warning: this folder has shards from another model version; run all of them again before `merge`");
         }
         checked => checked?,
     }
     if let Some(parts) = args.slurm {
         // What would make every job fail is reported now, and not after a wait in the queue.
         let how = args.running.how("", &whole);
-        ensure_series(&plan, how.raw)?;
+        execution::ensure_series(&plan, how.raw)?;
         refuse_format(how.format)?;
         sweep::refuse_other_numbers(&whole, Shard { number: 0, of: parts })?;
         slurm::write(args, &plan.name, &whole, parts)?;
@@ -209,65 +208,11 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
         sweep::refuse_other_numbers(&whole, shard)?;
     }
     let out = args.shard.map_or(whole.clone(), |shard| whole.join(SHARDS).join(shard.folder()));
-    let file = args.experiment.file_name().unwrap_or_default().to_string_lossy();
-    let command = line(&file, args.seed, args.replicates).0;
+    let command = Line::sweep(&file_name(&args.experiment), args.seed, args.replicates).0;
     let how = args.running.how(&command, &out);
     // A part that was lost is run again by the same line.
     let mode = if args.shard.is_some() && how.mode == Mode::Fresh { Mode::Resume } else { how.mode };
     let request = SweepRequest { plan: &plan, shard: args.shard, parts: None, how: How { mode, ..how } };
-    let typed = args.experiment.to_string_lossy();
-    let again = line(&typed, args.seed, args.replicates).out(args.out.as_deref()).0;
-    conduct(&request, args.json, &again)
-}
-
-/// Rejects `--series raw` for an experiment without reporting dates.
-fn ensure_series(plan: &Plan, raw: bool) -> Result<(), Failure> {
-    if raw && plan.dated.is_empty() {
-        let hint = "set `report_every = \"30 days\"` at the top of the experiment, or omit `--series`";
-        return Err(Failure::wrong("--series raw", "an experiment without reporting dates", "one with `report_every`", hint));
-    }
-    Ok(())
-}
-
-/// Runs a request to its end and tells of it; `again` is the line to paste.
-pub fn conduct(request: &SweepRequest, json: bool, again: &str) -> Result<ExitCode, Failure> {
-    ensure_series(request.plan, request.how.raw)?;
-    let hint = run_options::way_on(request.how.mode == Mode::Force);
-    let (mut finished, already) = to_end(request, &hint)?;
-    let in_words = match &finished.told {
-        Some(told) => analysis::tell(request.plan, (told, &finished), request.how.out, again)?,
-        // What a part holds is told by `merge`.
-        None => String::new(),
-    };
-    let model = request.parts.map_or_else(|| request.plan.model_version.clone(), |parts| parts.manifest().model_label());
-    Output::of(json, || in_words, || json::object(request.plan, &finished, &model)).print()?;
-    let undrawn = finished.told.as_mut().and_then(|told| told.undrawn.take());
-    let code = run_options::complete(request.how.out, already, &finished.runs, undrawn)?;
-    if request.shard.is_some() {
-        messages::say("hint: `folkmoot merge` combines the shards once all have finished");
-    }
-    Ok(code)
-}
-
-/// Runs a request to its end with a bar, and tells what became of failed runs. Gives whether all had been there before;
-/// `hint` says how it goes on after an interruption.
-pub fn to_end(request: &SweepRequest, hint: &str) -> Result<(SweepResults, bool), Failure> {
-    run_options::begin();
-    let plan = request.plan;
-    let mut bar = Bar::new(plan.runs(request.shard));
-    let ended = sweep::sweep(request, &STOP, &mut |progress| bar.see(progress));
-    bar.end(|point| plan.points[point].id.clone(), request.how.out);
-    match ended? {
-        Conclusion::Finished(finished) => Ok((finished, false)),
-        Conclusion::Already(finished) => Ok((finished, true)),
-        Conclusion::Stopped(runs) => {
-            let all = format!("{} runs", plan.runs(request.shard));
-            Err(run_options::interrupted(runs.total(), &all, request.how.out, hint))
-        }
-    }
-}
-
-/// The command that gives the same results: no threads, no folder, no part.
-pub fn line(file: &str, seed: Option<u64>, replicates: Option<u64>) -> Line {
-    Line::of("sweep").words([file]).option("--seed", seed).option("--replicates", replicates)
+    let again = Line::sweep(&args.experiment.to_string_lossy(), args.seed, args.replicates).out(args.out.as_deref()).0;
+    execution::execute(&request, args.json, &again)
 }

@@ -1,6 +1,5 @@
 //! Text output of `sweep`: the finding for each reported metric, then a row per setting.
 
-use crate::cli::finding::{Evidence, can_be_told, lines};
 use crate::cli::number_format::{aligned, count, full, listed, mark, value};
 use crate::experiment::sweep::SweepResults;
 use crate::export::survey::shown_settings;
@@ -8,20 +7,20 @@ use crate::export::sweep::SweepSummary;
 use crate::folder::Statistics;
 use crate::metrics::{Better, Column, Unit};
 use crate::plan::{Plan, Point};
-use crate::scenario::shown;
+use crate::report::evidence::{Evidence, is_testable, lines};
 use crate::stats::Sight;
 use crate::tables::Measure;
 use std::collections::BTreeSet;
 
-/// The answers that were asked for, else that of each metric; what they rest on, and the table where none of them has its own.
-pub fn in_words(plan: &Plan, (told, finished): (&SweepSummary, &SweepResults), answers: &[String], again: &str) -> String {
+/// Renders the requested analyses, or else a finding per metric; then the design, and the table unless an analysis has its own.
+pub fn render(plan: &Plan, swept: &SweepSummary, finished: &SweepResults, answers: &[String], again: &str) -> String {
     let is_plain = answers.is_empty();
-    let answer = if is_plain { findings(plan, told) } else { answers.join("\n") };
-    let mut text = answer + "\n" + &basis(plan, told, finished);
+    let answer = if is_plain { findings(plan, swept) } else { answers.join("\n") };
+    let mut text = answer + "\n" + &describe_runs(plan, swept, finished);
     if is_plain || !plan.asked.depends && plan.asked.baseline.is_empty() {
-        text += &format!("\n{}", table(plan, told));
+        text += &format!("\n{}", table(plan, swept));
     }
-    if is_plain && tells(told) && reported(plan).any(|column| column.better != Better::Neither) {
+    if is_plain && has_testable_metric(swept) && reported(plan).any(|column| column.better != Better::Neither) {
         text += "\n* best mean; ~ not significantly worse. Unmarked settings are worse than the best (95 % simultaneous \
              confidence).\n";
     }
@@ -32,41 +31,40 @@ fn reported(plan: &Plan) -> impl Iterator<Item = &Column> {
     plan.reported.iter().map(|&place| &plan.columns[place])
 }
 
-/// Whether any metric has settings that runs could tell apart.
-fn tells(told: &SweepSummary) -> bool {
-    told.sights.iter().any(|sights| can_be_told(sights))
+/// Whether differences between settings can be tested for any metric.
+fn has_testable_metric(swept: &SweepSummary) -> bool {
+    swept.sights.iter().any(|sights| is_testable(sights))
 }
 
-/// One sentence for each reported metric, and what to mind.
-fn findings(plan: &Plan, told: &SweepSummary) -> String {
+/// One sentence for each reported metric, and any warning.
+fn findings(plan: &Plan, swept: &SweepSummary) -> String {
     let levers: Vec<&str> = plan.levers().into_iter().map(|axis| plan.axes[axis].short.as_str()).collect();
-    let cells = told.settings.cells.iter();
-    let settings: Vec<Vec<String>> = cells.map(|cells| cells.iter().map(|cell| shown(cell)).collect()).collect();
+    let settings = &swept.settings.cells;
     let one = |(&column, sights): (&usize, &Vec<Sight>)| {
-        let runs: Vec<[usize; 2]> = (0..settings.len()).map(|setting| runs(told, setting, column)).collect();
+        let runs: Vec<[usize; 2]> = (0..settings.len()).map(|setting| run_counts(swept, setting, column)).collect();
         let measure = &Measure::from(&plan.columns[column]);
-        lines(&Evidence { measure, sights, runs: &runs, levers: &levers, settings: &settings })
+        lines(&Evidence { measure, sights, runs: &runs, levers: levers.clone(), settings })
     };
-    plan.reported.iter().zip(&told.sights).map(one).collect()
+    plan.reported.iter().zip(&swept.sights).map(one).collect()
 }
 
 /// Runs of a setting: those with a value in a column, and those with one in any, which are all that did not fail.
-fn runs(told: &SweepSummary, setting: usize, column: usize) -> [usize; 2] {
+fn run_counts(swept: &SweepSummary, setting: usize, column: usize) -> [usize; 2] {
     let n = |answer: &Statistics| answer.summary.map_or(0, |summary| summary.n);
     let of = |count: &dyn Fn(&Vec<Statistics>) -> usize| {
-        told.settings.points(setting).map(|(_, point)| count(&told.points[point])).sum()
+        swept.settings.points(setting).map(|(_, point)| count(&swept.points[point])).sum()
     };
     [of(&|answers| n(&answers[column])), of(&|answers| answers.iter().map(n).max().unwrap_or(0))]
 }
 
-/// What ran.
-fn basis(plan: &Plan, told: &SweepSummary, finished: &SweepResults) -> String {
+/// Describes the design and the runs.
+fn describe_runs(plan: &Plan, swept: &SweepSummary, finished: &SweepResults) -> String {
     let mut text = format!("{}: {}\n", plan.name, plan.question);
     let (runs, seed) = (finished.runs.total(), plan.base.seed);
     let days = plan.base.clock.days(plan.base.horizon);
     text += &format!("{}, {runs} runs of {days} days, seed {seed}.", settings(plan));
-    if told.sights.iter().flatten().any(|sight| sight.summary.is_some_and(|summary| summary.interval.is_some())) {
-        text += &format!(" In brackets: 95 % intervals of the mean over {}.", told.settings.over.word());
+    if swept.sights.iter().flatten().any(|sight| sight.summary.is_some_and(|summary| summary.interval.is_some())) {
+        text += &format!(" In brackets: 95 % intervals of the mean over {}.", swept.settings.over.word());
     }
     text += "\n";
     if finished.runs.failed() > 0 {
@@ -82,22 +80,22 @@ fn basis(plan: &Plan, told: &SweepSummary, finished: &SweepResults) -> String {
 }
 
 /// A row per setting of the levers, a column per reported metric.
-fn table(plan: &Plan, told: &SweepSummary) -> String {
+fn table(plan: &Plan, swept: &SweepSummary) -> String {
     let columns: Vec<&Column> = reported(plan).collect();
-    let marked = tells(told);
+    let marked = has_testable_metric(swept);
     let names = plan.levers().into_iter().map(|axis| plan.axes[axis].short.clone());
     let header = names.chain(columns.iter().map(|column| column.id.clone()));
     let mut rows: Vec<Vec<String>> = vec![header.collect()];
-    let n = listed(told.settings.len());
-    for (setting, values) in shown_settings(&told.settings.cells[..n]).into_iter().enumerate() {
-        let sights = told.sights.iter().zip(&columns).map(|(sights, column)| one(&sights[setting], column.unit, marked));
+    let n = listed(swept.settings.len());
+    for (setting, values) in shown_settings(&swept.settings.cells[..n]).into_iter().enumerate() {
+        let sights = swept.sights.iter().zip(&columns).map(|(sights, column)| mean_cell(&sights[setting], column.unit, marked));
         rows.push(values.into_iter().chain(sights).collect());
     }
-    let more = told.settings.len() - n;
+    let more = swept.settings.len() - n;
     aligned(rows) + &if more > 0 { format!("and {more} more settings in summary.csv\n") } else { String::new() }
 }
 
-fn one(sight: &Sight, unit: Unit, marked: bool) -> String {
+fn mean_cell(sight: &Sight, unit: Unit, marked: bool) -> String {
     let Some(summary) = sight.summary else { return "no value".to_owned() };
     let mark = if marked { mark(sight) } else { "" };
     let interval = summary.interval.map(|interval| format!(" ({} to {})", value(unit, interval.low), value(unit, interval.high)));

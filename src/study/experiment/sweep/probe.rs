@@ -8,15 +8,18 @@ use std::sync::atomic::AtomicBool;
 use std::time::Duration;
 
 /// What all runs will take.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, serde::Serialize)]
 pub struct Probe {
     /// Runs at most.
     pub runs: u64,
     /// Runs that were tried.
+    #[serde(skip)]
     pub tried: usize,
     /// Whether one of them was given up after [`ENOUGH`]: all take longer than said here.
+    #[serde(rename = "longer")]
     pub cut: bool,
     /// Seconds of one run on one thread.
+    #[serde(skip)]
     pub seconds_each: f64,
     /// Seconds of all of them on the threads asked for.
     pub seconds: f64,

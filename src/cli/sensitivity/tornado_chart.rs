@@ -1,17 +1,18 @@
 //! Prepares the data for a tornado plot.
 
-use super::{Report, text};
+use super::tornado_text::describe_runs;
 use crate::cli::number_format::{apart, behind, factor, full};
 use crate::experiment::tornado::{Direction, Outcome, Swing, SwingEnd};
 use crate::export::{self, BarEnd, Chart, Picture, Ranking};
 use crate::plan::called;
+use crate::report::TornadoReport;
 use crate::text::capital;
 
 /// Outcomes that are drawn.
 const DRAWN: usize = 6;
 
-/// All of it.
-pub fn of<'t>(report: &'t Report) -> Picture<'t> {
+/// Prepares the plot; `command` goes into its caption.
+pub fn picture<'t>(report: &TornadoReport, command: &'t str) -> Picture<'t> {
     let of = |outcome: &Outcome| {
         let unit = outcome.metric.unit;
         let factor = factor(unit);
@@ -22,8 +23,11 @@ pub fn of<'t>(report: &'t Report) -> Picture<'t> {
             is_double: end.side == Direction::Double,
         };
         let bar = |bar: &Swing| {
-            let said = &report.assumptions[bar.assumption];
-            export::Bar { name: format!("{} = {}", name(report, bar), said.shown()), ends: bar.ends.iter().map(end).collect() }
+            let parameter = &report.request.assumptions[bar.assumption];
+            export::Bar {
+                name: format!("{} = {}", name(report, bar), parameter.shown()),
+                ends: bar.ends.iter().map(end).collect(),
+            }
         };
         let base = outcome.base.map_or_else(String::new, |base| format!(", {} as it is", full(unit, base)));
         Ranking {
@@ -35,23 +39,23 @@ pub fn of<'t>(report: &'t Report) -> Picture<'t> {
     };
     Picture {
         title: title(report),
-        question: report.scenario.question.clone(),
-        note: text::rests_on(report),
-        command: &report.again,
+        question: report.request.scenario.question.clone(),
+        note: describe_runs(report),
+        command,
         drawn: Chart::Tornadoes(report.found.outcomes.iter().take(DRAWN).map(of).collect()),
     }
 }
 
-/// What the first outcome hangs on most.
-fn title(report: &Report) -> String {
+/// Names the parameter that the first metric depends on most.
+fn title(report: &TornadoReport) -> String {
     let most = report.found.outcomes.iter().find_map(|outcome| Some((outcome, outcome.bars.first()?)));
     let Some((outcome, bar)) = most else { return "Nothing that is assumed moves what comes out".to_owned() };
     let metric = capital(&crate::metrics::name(&outcome.metric.id));
     format!("{metric}: hangs most on \u{2018}{}\u{2019}", name(report, bar))
 }
 
-/// What people call the number of a bar.
-fn name(report: &Report, bar: &Swing) -> String {
-    let paths: Vec<&str> = report.assumptions.iter().map(|said| said.path.as_str()).collect();
-    called(&paths, &report.scenario.names).swap_remove(bar.assumption)
+/// Returns the readable name of a bar's parameter.
+fn name(report: &TornadoReport, bar: &Swing) -> String {
+    let paths: Vec<&str> = report.request.assumptions.iter().map(|parameter| parameter.path.as_str()).collect();
+    called(&paths, &report.request.scenario.names).swap_remove(bar.assumption)
 }

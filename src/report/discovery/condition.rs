@@ -1,8 +1,9 @@
 //! `discover --where "METRIC > VALUE"`: defines which runs are cases.
 
-use crate::cli::Failure;
+use crate::experiment::origin::OriginError;
 use crate::metrics::Unit;
-use crate::scenario::{Problem, Problems, Scale, has_two_meanings, nearest_or_all, plainly, quantity};
+use crate::report::{invalid, selection::suggest};
+use crate::scenario::{Problem, Problems, Scale, has_two_meanings, plainly, quantity};
 use std::ops::Range;
 
 /// How a value compares with the number.
@@ -26,33 +27,33 @@ const SIGNS: [(&str, Relation); 6] = [
 ];
 
 /// The longest text that can be a comparison.
-const LONGEST: usize = 500;
+const MAX_BYTES: usize = 500;
 
 /// A comparison of a metric with a number.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Condition {
-    /// Number of the metric.
+    /// The index of the metric.
     pub metric: usize,
     relation: Relation,
     number: f64,
-    /// It, as it was typed, with single spaces.
+    /// The condition as it was typed, with single spaces.
     pub shown: String,
 }
 
 impl Condition {
-    /// Reads it; `place` is where it was written, `metrics` are the ids that there are, each with its unit if that is known.
+    /// Parses a condition; `place` is where it was written, and `metrics` are the known ids, each with its unit if that is known.
     ///
     /// # Errors
     /// What cannot be understood, with its place in the text.
-    pub fn parse(text: &str, place: &str, metrics: &[(&str, Option<Unit>)]) -> Result<Condition, Failure> {
-        if text.len() > LONGEST {
-            let (found, expected) = (format!("one of {}", text.len()), format!("a comparison of at most {LONGEST} bytes"));
+    pub fn parse(text: &str, place: &str, metrics: &[(&str, Option<Unit>)]) -> Result<Condition, OriginError> {
+        if text.len() > MAX_BYTES {
+            let (found, expected) = (format!("one of {}", text.len()), format!("a comparison of at most {MAX_BYTES} bytes"));
             let hint = "write one metric, an operator and a number, as in `drained_share > 10%`";
-            return Err(Failure::wrong(place, &found, &expected, hint));
+            return Err(invalid(place, &found, &expected, hint).into());
         }
         let wrong = |span: Range<usize>, message: &str, hint: &str| {
             let problem = Problem { text: text.to_owned(), span: Some(span), ..Problem::of_file(place, message) };
-            Failure::from(Problems::from(problem.hint(hint)))
+            OriginError::from(Problems::from(problem.hint(hint)))
         };
         let Some((at, (sign, relation))) = sign(text) else {
             let message = "expected a comparison such as `drained_share > 10%`, found none";
@@ -61,23 +62,19 @@ impl Condition {
         let (id, word) = (text[..at].trim(), text[at + sign.len()..].trim());
         let Some(metric) = metrics.iter().position(|(known, _)| *known == id) else {
             let known: Vec<&str> = metrics.iter().map(|(id, _)| *id).collect();
-            let near = nearest_or_all(id, &known).filter(|hint| hint.starts_with("did"));
-            let otherwise = "start with a metric id; `folkmoot metrics` and the folder's `columns.csv` list them";
+            let hint = suggest(id, &known, "start with a metric id; `folkmoot metrics` and the folder's `columns.csv` list them");
             let message = format!("there is no metric `{id}`");
-            return Err(wrong(span(text, id, 0), &message, near.as_deref().unwrap_or(otherwise)));
+            return Err(wrong(span(text, id, 0), &message, &hint));
         };
         let unit = metrics[metric].1;
+        let wrong_value = |message: String, hint: &str| wrong(span(text, word, at + sign.len()), &message, hint);
         if let Some(hint) = plainly(word).filter(|_| matches!(unit, Some(Unit::Money | Unit::Count)) && has_two_meanings(word)) {
-            return Err(wrong(
-                span(text, word, at + sign.len()),
-                &format!("expected an unambiguous number, found `{word}`"),
-                &hint,
-            ));
+            return Err(wrong_value(format!("expected an unambiguous number, found `{word}`"), &hint));
         }
         let Some(number) = number(word, unit) else {
             let found = if word.is_empty() { "none".to_owned() } else { format!("`{word}`") };
-            let (expected, hint) = wanted(unit);
-            return Err(wrong(span(text, word, at + sign.len()), &format!("expected {expected}, found {found}"), hint));
+            let (expected, hint) = expected_value(unit);
+            return Err(wrong_value(format!("expected {expected}, found {found}"), hint));
         };
         let shown = text.split_whitespace().collect::<Vec<&str>>().join(" ");
         Ok(Condition { metric, relation, number, shown })
@@ -116,8 +113,8 @@ fn number(word: &str, unit: Option<Unit>) -> Option<f64> {
     }
 }
 
-/// What may stand on the right, and an example.
-fn wanted(unit: Option<Unit>) -> (&'static str, &'static str) {
+/// Describes the values that a unit accepts, and an example.
+fn expected_value(unit: Option<Unit>) -> (&'static str, &'static str) {
     match unit {
         Some(Unit::Share) => ("a share", "write it as `10%` or `0.1`"),
         Some(Unit::YesNo) => ("`yes` or `no`", "for example `captured = yes`"),

@@ -1,8 +1,9 @@
 //! Summarises in one sentence how settings affect a metric: the best, how certain that is, and the other extreme.
 
-use crate::cli::number_format::{full, value};
+use super::number_format::{full, value};
 use crate::export::survey::in_common;
 use crate::metrics::{Better, Unit};
+use crate::scenario::shown;
 use crate::stats::{Interval, Method, Sight, Summary};
 use crate::tables::Measure;
 
@@ -15,16 +16,16 @@ pub struct Evidence<'f> {
     /// By setting: runs with a value of the metric, and all that did not fail.
     pub runs: &'f [[usize; 2]],
     /// Names of the levers.
-    pub levers: &'f [&'f str],
-    /// Their values as people read them, by setting.
+    pub levers: Vec<&'f str>,
+    /// Their values as they are stored in the tables, by setting.
     pub settings: &'f [Vec<String>],
 }
 
 impl Evidence<'_> {
     /// A setting in words.
-    fn words(&self, setting: usize) -> String {
+    fn describe(&self, setting: usize) -> String {
         let parts = self.levers.iter().zip(&self.settings[setting]);
-        parts.map(|(name, cell)| format!("{name} = {cell}")).collect::<Vec<String>>().join(", ")
+        parts.map(|(name, cell)| format!("{name} = {}", shown(cell))).collect::<Vec<String>>().join(", ")
     }
 
     /// The mean of a setting, and of how many runs it is where not all have a value.
@@ -36,94 +37,104 @@ impl Evidence<'_> {
     }
 
     /// The settings with the least and the largest mean; `None` where no run has a value.
-    fn ends(&self) -> Option<[(usize, Summary); 2]> {
+    fn extremes(&self) -> Option<[(usize, Summary); 2]> {
         let means = || self.sights.iter().enumerate().filter_map(|(setting, sight)| Some((setting, sight.summary?)));
         let by_mean = |a: &(usize, Summary), b: &(usize, Summary)| a.1.mean.total_cmp(&b.1.mean);
         Some([means().min_by(by_mean)?, means().max_by(by_mean)?])
     }
 }
 
-/// What to mind where only some runs have a value of a metric; `more` says more of how many. `None` where all have one.
-pub fn missing(id: &str, [known, all]: [usize; 2], more: &str) -> Option<String> {
+/// Warns that only some runs have a value of a metric, with details in `more`; `None` if all have one.
+pub fn missing_values_warning(id: &str, [known, all]: [usize; 2], more: &str) -> Option<String> {
     let mind = "the result describes only those runs, which may not be typical";
     (known < all).then(|| format!("{id} has a value in {known} of {all} runs{more}: {mind}"))
 }
 
-/// Shares of runs with a value up to which settings are alike.
-const ALIKE: f64 = 0.1;
+/// The largest difference between settings, in the share of runs with a value, that is not mentioned.
+const SHARE_TOLERANCE: f64 = 0.1;
 
-/// The same of a metric at all settings, with the two that differ most where they differ a lot.
-pub fn warning(found: &Evidence) -> Option<String> {
-    let share = |setting: &usize| found.runs[*setting][0] as f64 / found.runs[*setting][1].max(1) as f64;
+/// Warns of missing values over all settings, and names the two extreme settings if they differ much.
+pub fn warning(evidence: &Evidence) -> Option<String> {
+    let share = |setting: &usize| evidence.runs[*setting][0] as f64 / evidence.runs[*setting][1].max(1) as f64;
     let by_share = |a: &usize, b: &usize| share(a).total_cmp(&share(b));
-    let (least, most) = ((0..found.runs.len()).min_by(by_share)?, (0..found.runs.len()).max_by(by_share)?);
-    let of = |setting: usize| format!("{} of {} with {}", found.runs[setting][0], found.runs[setting][1], found.words(setting));
-    let differ = share(&most) - share(&least) > ALIKE;
+    let (least, most) = ((0..evidence.runs.len()).min_by(by_share)?, (0..evidence.runs.len()).max_by(by_share)?);
+    let of = |setting: usize| {
+        format!("{} of {} with {}", evidence.runs[setting][0], evidence.runs[setting][1], evidence.describe(setting))
+    };
+    let differ = share(&most) - share(&least) > SHARE_TOLERANCE;
     let more = if differ { format!(" ({}, {})", of(least), of(most)) } else { String::new() };
-    missing(&found.measure.id, [0, 1].map(|which| found.runs.iter().map(|runs| runs[which]).sum()), &more)
+    missing_values_warning(&evidence.measure.id, [0, 1].map(|which| evidence.runs.iter().map(|runs| runs[which]).sum()), &more)
 }
 
-/// The sentence, and what to mind, a line each.
-pub fn lines(found: &Evidence) -> String {
-    let warning = warning(found).map_or_else(String::new, |warning| format!("warning: {warning}\n"));
-    format!("{}\n{warning}", sentence(found))
+/// Returns the finding and any warning, a line each.
+pub fn lines(evidence: &Evidence) -> String {
+    let warning = warning(evidence).map_or_else(String::new, |warning| format!("warning: {warning}\n"));
+    format!("{}\n{warning}", sentence(evidence))
 }
 
-/// Whether some setting has runs enough to be told from another.
-pub fn can_be_told(sights: &[Sight]) -> bool {
-    sights.len() > 1 && sights.iter().filter_map(|sight| sight.summary).any(|summary| summary.n > 1)
+/// Whether there are enough settings and runs to test differences.
+pub fn is_testable(sights: &[Sight]) -> bool {
+    sights.len() > 1 && has_replicates(sights)
+}
+
+/// Whether any setting has more than one run.
+pub fn has_replicates(sights: &[Sight]) -> bool {
+    sights.iter().filter_map(|sight| sight.summary).any(|summary| summary.n > 1)
 }
 
 /// What settings do to the metric.
-fn sentence(found: &Evidence) -> String {
-    let (Measure { id, unit, better, .. }, n) = (found.measure, found.sights.len());
-    let Some(ends) = found.ends() else { return format!("{id}: no run has a value.") };
+fn sentence(evidence: &Evidence) -> String {
+    let (Measure { id, unit, better, .. }, n) = (evidence.measure, evidence.sights.len());
+    let Some(ends) = evidence.extremes() else { return format!("{id}: no run has a value.") };
     if n == 1 {
-        return format!("{id}: {}.", found.mean(0));
+        return format!("{id}: {}.", evidence.mean(0));
     }
     let spread = || {
-        let [low, high] = ends.map(|(setting, _)| format!("{} with {}", found.mean(setting), found.words(setting)));
+        let [low, high] = ends.map(|(setting, _)| format!("{} with {}", evidence.mean(setting), evidence.describe(setting)));
         format!("{id}: from {low} to {high}.")
     };
-    if !can_be_told(found.sights) {
+    if !is_testable(evidence.sights) {
         return spread() + " One run per setting is too few to test differences.";
     }
-    let Some(best) = found.sights.iter().position(|sight| sight.best) else { return spread() };
-    if found.sights.iter().filter(|sight| sight.summary.is_some()).count() == 1 {
-        return format!("{id}: {} with {}; the other settings have no value.", found.mean(best), found.words(best));
+    let Some(best) = evidence.sights.iter().position(|sight| sight.best) else { return spread() };
+    if evidence.sights.iter().filter(|sight| sight.summary.is_some()).count() == 1 {
+        return format!("{id}: {} with {}; the other settings have no value.", evidence.mean(best), evidence.describe(best));
     }
-    let all_best = found.sights.iter().filter(|sight| sight.best || sight.rivals).count();
+    let all_best = evidence.sights.iter().filter(|sight| sight.best || sight.rivals).count();
     let way = if *better == Better::Up { "higher is better" } else { "lower is better" };
-    let words = found.words(best);
-    let last = worst(found).map_or_else(String::new, |last| format!("; {} is worst, {}", found.words(last), found.mean(last)));
+    let words = evidence.describe(best);
+    let last = worst(evidence)
+        .map_or_else(String::new, |last| format!("; {} is worst, {}", evidence.describe(last), evidence.mean(last)));
     match all_best {
-        1 => format!("{id} ({way}): {words} is best, {}{last}.", found.mean(best)),
+        1 => format!("{id} ({way}): {words} is best, {}{last}.", evidence.mean(best)),
         all if all == n => {
             let none = "no setting is significantly worse than the best";
             match ends.map(|(_, summary)| full(*unit, summary.mean)) {
-                [low, high] if low == high => format!("{id} ({way}): {none}; all are about {}.", found.mean(best)),
+                [low, high] if low == high => format!("{id} ({way}): {none}; all are about {}.", evidence.mean(best)),
                 [low, high] => format!("{id} ({way}): {none}; their means range from {low} to {high}."),
             }
         }
         some => {
-            let good: Vec<bool> = found.sights.iter().map(|sight| sight.best || sight.rivals).collect();
-            if let Some((same, open)) = in_common(found.levers, found.settings, &good) {
-                return format!("{id} ({way}): {same} is best regardless of {open}, {} with {words}{last}.", found.mean(best));
+            let good: Vec<bool> = evidence.sights.iter().map(|sight| sight.best || sight.rivals).collect();
+            let values: Vec<Vec<String>> =
+                evidence.settings.iter().map(|row| row.iter().map(|cell| shown(cell)).collect()).collect();
+            if let Some((same, open)) = in_common(&evidence.levers, &values, &good) {
+                return format!("{id} ({way}): {same} is best regardless of {open}, {} with {words}{last}.", evidence.mean(best));
             }
             format!(
                 "{id} ({way}): {some} of {n} settings are not significantly worse than the best, which is {words}, {}{last}.",
-                found.mean(best)
+                evidence.mean(best)
             )
         }
     }
 }
 
-/// The setting whose mean lies furthest from the best, if it can be told from it.
-fn worst(found: &Evidence) -> Option<usize> {
-    let sign = found.measure.better.more().map(|more| if more { 1.0 } else { -1.0 })?;
-    let score = |setting: &usize| found.sights[*setting].summary.map_or(f64::INFINITY, |summary| sign * summary.mean);
-    let last = (0..found.sights.len()).min_by(|a, b| score(a).total_cmp(&score(b)))?;
-    (!found.sights[last].best && !found.sights[last].rivals).then_some(last)
+/// The setting whose mean lies furthest from the best, if it is significantly worse.
+fn worst(evidence: &Evidence) -> Option<usize> {
+    let sign = evidence.measure.better.more().map(|more| if more { 1.0 } else { -1.0 })?;
+    let score = |setting: &usize| evidence.sights[*setting].summary.map_or(f64::INFINITY, |summary| sign * summary.mean);
+    let last = (0..evidence.sights.len()).min_by(|a, b| score(a).total_cmp(&score(b)))?;
+    (!evidence.sights[last].best && !evidence.sights[last].rivals).then_some(last)
 }
 
 /// An interval in brackets with a space before; nothing without one.
@@ -149,7 +160,7 @@ mod tests {
         let cells: Vec<Vec<String>> = (0..settings.len()).map(|setting| vec![setting.to_string()]).collect();
         let runs: Vec<[usize; 2]> = settings.iter().map(|values| [values.len(); 2]).collect();
         let measure = Measure { id: "m".to_owned(), unit: Some(Unit::Count), better, definition: String::new() };
-        sentence(&Evidence { measure: &measure, sights: &sights, runs: &runs, levers: &["a"], settings: &cells })
+        sentence(&Evidence { measure: &measure, sights: &sights, runs: &runs, levers: vec!["a"], settings: &cells })
     }
 
     #[test]

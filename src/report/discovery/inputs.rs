@@ -1,16 +1,16 @@
 //! Converts tables to the inputs of `discover`, and box limits to text.
 
 use super::condition::Condition;
-use crate::discovery::{Bounds, Cases, Input, InputValues, Limit};
+use crate::discovery::{Cases, Input, InputValues, Limit};
 use crate::tables::{Axis, Levels, Tables, scale};
 use folkmoot_base::format;
 
 /// Distinct values up to which limits go by the values themselves.
-const FEW: usize = 12;
+const MAX_LEVELS: usize = 12;
 /// Range of whole numbers up to which they do too.
-const SHORT: f64 = 60.0;
+const MAX_INTEGER_RANGE: f64 = 60.0;
 
-/// What is searched, and how it hangs together with the tables.
+/// The cases to search, and the axes that their inputs come from.
 pub struct SearchSpace {
     /// The points.
     pub cases: Cases,
@@ -21,7 +21,7 @@ pub struct SearchSpace {
 }
 
 /// Counts the cases of each point; points without a value are left out. `values` has one per row.
-pub fn searched(tables: &Tables, axes: &[usize], condition: &Condition, values: &[Option<f64>]) -> SearchSpace {
+pub fn search_space(tables: &Tables, axes: &[usize], condition: &Condition, values: &[Option<f64>]) -> SearchSpace {
     let n = tables.points.len();
     let (mut runs, mut hits) = (vec![0; n], vec![0; n]);
     for (point, value) in tables.points_of_rows().zip(values) {
@@ -39,7 +39,7 @@ pub fn searched(tables: &Tables, axes: &[usize], condition: &Condition, values: 
                 InputValues::Classes { n: words.len(), of: points.iter().map(|&point| of[point]).collect() }
             }
         };
-        Input { name: axis.path.clone(), values, shown: if goes_by_values(axis) { 0.0 } else { scale(axis).0 } }
+        Input { name: axis.path.clone(), values, shown: if is_discrete(axis) { 0.0 } else { scale(axis).0 } }
     };
     let cases = Cases {
         inputs: axes.iter().map(input).collect(),
@@ -51,18 +51,18 @@ pub fn searched(tables: &Tables, axes: &[usize], condition: &Condition, values: 
 }
 
 /// Whether limits of an axis name its values: few of them, or whole numbers in a short range.
-fn goes_by_values(axis: &Axis) -> bool {
+fn is_discrete(axis: &Axis) -> bool {
     let (factor, _) = scale(axis);
     let whole = |number: &f64| (factor * number - (factor * number).round()).abs() < 1e-9;
     let short = match &axis.levels {
         Levels::Numbers(_, numbers) => {
             let low = numbers.iter().copied().fold(f64::INFINITY, f64::min);
             let high = numbers.iter().copied().fold(f64::NEG_INFINITY, f64::max);
-            factor * (high - low) <= SHORT && numbers.iter().all(whole)
+            factor * (high - low) <= MAX_INTEGER_RANGE && numbers.iter().all(whole)
         }
         Levels::Words(..) => true,
     };
-    axis.cells.len() <= FEW || short
+    axis.cells.len() <= MAX_LEVELS || short
 }
 
 /// Formats a value of an axis as it would be typed.
@@ -71,7 +71,7 @@ fn shown(axis: &Axis, number: f64) -> String {
     format::plain(factor * number, 9) + suffix
 }
 
-/// The numbers between which a limit lets in.
+/// Returns the lower and upper end of a limit.
 pub fn ends(limit: &Limit) -> [Option<f64>; 2] {
     match limit {
         Limit::Between { low, high } => [*low, *high],
@@ -79,8 +79,8 @@ pub fn ends(limit: &Limit) -> [Option<f64>; 2] {
     }
 }
 
-/// The cells of an axis with few levels that a limit lets in.
-pub fn let_in<'a>(axis: &'a Axis, limit: &Limit) -> Vec<&'a str> {
+/// Returns the values of a discrete axis that a limit admits.
+pub fn admitted_values<'a>(axis: &'a Axis, limit: &Limit) -> Vec<&'a str> {
     let holds = |cell: &&String| match limit {
         Limit::Free => true,
         Limit::Between { low, high } => crate::scenario::quantity(cell)
@@ -90,19 +90,24 @@ pub fn let_in<'a>(axis: &'a Axis, limit: &Limit) -> Vec<&'a str> {
     axis.cells.iter().filter(holds).map(String::as_str).collect()
 }
 
-/// What an axis goes by.
+/// Selects which name of an axis is used.
 pub type Name = fn(&Axis) -> &str;
+
+/// Returns the name by which options refer to an axis.
+pub fn short_name(axis: &Axis) -> &str {
+    &axis.short
+}
 
 /// A limit in words: `window at most 72 hours`.
 pub fn limit(axis: &Axis, limit: &Limit, name: Name) -> String {
     let name = name(axis);
     let (low, high) = match limit {
         Limit::Free => return format!("any {name}"),
-        Limit::Among(_) => return format!("{name} {}", either(&let_in(axis, limit))),
+        Limit::Among(_) => return format!("{name} {}", either(&admitted_values(axis, limit))),
         Limit::Between { low, high } => (*low, *high),
     };
-    if goes_by_values(axis) {
-        let cells = let_in(axis, limit);
+    if is_discrete(axis) {
+        let cells = admitted_values(axis, limit);
         let (first, last) = (cells.first().copied().unwrap_or("none"), cells.last().copied().unwrap_or("none"));
         return match (low, high) {
             _ if cells.len() == 1 => format!("{name} = {first}"),
@@ -119,12 +124,6 @@ pub fn limit(axis: &Axis, limit: &Limit, name: Name) -> String {
     }
 }
 
-/// A box in words.
-pub fn bounds(tables: &Tables, axes: &[usize], bounds: &Bounds, name: Name) -> String {
-    let limits = bounds.restricted().into_iter().map(|at| limit(&tables.axes[axes[at]], &bounds.0[at], name));
-    limits.collect::<Vec<String>>().join(" and ")
-}
-
 fn either(words: &[&str]) -> String {
     match words {
         [only] => format!("= {only}"),
@@ -138,10 +137,6 @@ mod tests {
     use super::*;
     use crate::plan::Role;
 
-    fn short(axis: &Axis) -> &str {
-        &axis.short
-    }
-
     fn axis(cells: &[&str]) -> Axis {
         Axis::of("route.window", ["window", "time"].map(str::to_owned), Role::Lever, cells)
     }
@@ -149,12 +144,12 @@ mod tests {
     #[test]
     fn limits_of_few_levels_go_by_the_levels() {
         let window = axis(&["24 hours", "72 hours", "7 days"]);
-        let between = |low, high| limit(&window, &Limit::Between { low, high }, short);
+        let between = |low, high| limit(&window, &Limit::Between { low, high }, short_name);
         assert_eq!(between(None, Some(5.0)), "window at most 72 hours");
         assert_eq!(between(Some(2.0), None), "window at least 72 hours");
         assert_eq!(between(Some(2.0), Some(5.0)), "window = 72 hours");
         let rule = axis(&["none", "{ for = \"1%\" }", "all"]);
-        assert_eq!(limit(&rule, &Limit::Among(vec![true, false, true]), short), "window none or all");
-        assert_eq!(limit(&rule, &Limit::Among(vec![false, true, false]), short), "window = { for = \"1%\" }");
+        assert_eq!(limit(&rule, &Limit::Among(vec![true, false, true]), short_name), "window none or all");
+        assert_eq!(limit(&rule, &Limit::Among(vec![false, true, false]), short_name), "window = { for = \"1%\" }");
     }
 }

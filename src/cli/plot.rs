@@ -1,0 +1,95 @@
+//! `folkmoot plot`: draws plots from the tables of a result folder.
+
+use super::command_line::Line;
+use super::{Failure, Output, messages, result_folders};
+use crate::folder::Kind;
+use crate::report::{PlotReport, SkippedPlot, plot_data};
+use crate::tables::Tables;
+use std::path::PathBuf;
+use std::process::ExitCode;
+
+const EXAMPLES: &str = "\
+Examples:
+  folkmoot new window_and_threshold
+  folkmoot sweep window_and_threshold.toml --replicates 20 --out grid
+  folkmoot plot grid   every plot that fits the design
+  folkmoot plot grid --kind map,front --metric harm_passed_share,delay_p90_days
+  folkmoot plot grid --by window --kind ribbon,ecdf
+  folkmoot plot grid --front decisions_per_month:up,power_imbalance:down
+
+Kinds:
+  map        a heat map of two levers; framed cells are not significantly worse than the best
+  ribbon     along one numeric lever: the mean, its interval, and a band that contains most runs
+  multiples  small ribbons, one for each value of a second lever; for a sampled design, one per axis
+  intervals  a dot and an interval per setting, the best first
+  front      two metrics against each other; settings that are significantly dominated are grey
+  ecdf       for up to 8 settings: the share of runs at or below each value
+  time       a time series for each setting; needs `report_every` in the experiment
+
+Plots are drawn from the result tables alone and written to DIR/plots as SVG and PNG, replacing existing
+files. The title states the finding and the caption describes the data. --front names two metrics, each with
+:up or :down if columns.csv gives no direction; the default is throughput against power balance.
+
+With --json one object: {written: [path], titles: [text], skipped: [{kind, needs, found}]};
+or {error: {place, found, expected, hint}}.";
+
+/// Draw plots from the tables of a result folder
+#[derive(clap::Args)]
+#[command(after_help = EXAMPLES)]
+pub struct Args {
+    /// The result folder
+    #[arg(value_name = "DIR")]
+    folder: PathBuf,
+    /// Kinds of plot [default: all that fit the design]
+    #[arg(long = "kind", value_name = "KIND,...", value_delimiter = ',', value_parser = kind)]
+    kinds: Vec<Kind>,
+    /// Ids of the metrics, at most six in one plot [default: those that the experiment reports]
+    #[arg(long = "metric", value_name = "ID,...", value_delimiter = ',')]
+    metrics: Vec<String>,
+    /// Axes to group the runs by [default: all levers]
+    #[arg(long, value_name = "PATH,...", value_delimiter = ',')]
+    by: Vec<String>,
+    /// Two metrics for the kind `front`
+    #[arg(long, value_name = "ID[:up|:down],ID[:up|:down]")]
+    front: Option<String>,
+    /// Axes to treat as uncertain inputs, if columns.csv does not mark them as worlds
+    #[arg(long, value_name = "PATH,...", value_delimiter = ',')]
+    worlds: Vec<String>,
+    /// Print one JSON object instead of text
+    #[arg(long)]
+    pub json: bool,
+}
+
+fn kind(text: &str) -> Result<Kind, String> {
+    let words: Vec<&str> = Kind::ALL.iter().map(|kind| kind.word()).collect();
+    let found = Kind::ALL.into_iter().find(|kind| kind.word() == text);
+    found.ok_or_else(|| format!("expected one of {}", words.join(", ")))
+}
+
+/// Draws the plots.
+///
+/// # Errors
+/// When it is no finished result folder, an axis or a metric is not there, a kind that was asked for does not fit, or the disk
+/// refuses.
+pub fn run(args: &Args) -> Result<ExitCode, Failure> {
+    let tables = result_folders::open(&args.folder, &args.worlds)?;
+    let data = plot_data(&tables, &args.metrics, &args.by, args.front.as_deref(), command(args, &tables))?;
+    let mut report = PlotReport::new(&data, &args.kinds, &args.folder)?;
+    let files =
+        report.drawings.drain(..).flat_map(|(kind, drawn)| result_folders::picture(&format!("plots/{}", kind.word()), drawn));
+    let files = Vec::from_iter(files);
+    let is_written = result_folders::write(&args.folder, &files, true);
+    report.written = files.iter().filter(|_| is_written).map(|(name, _)| args.folder.join(name).display().to_string()).collect();
+    // The titles state the findings, so they are printed if the plots could not be written.
+    Output::of(args.json, || if is_written { String::new() } else { report.titles.join("\n") + "\n" }, || &report).print()?;
+    for SkippedPlot { kind, needs, found } in report.skipped.iter().filter(|_| !args.json) {
+        messages::say(&format!("not drawn: {kind}, which needs {needs}; found {found}"));
+    }
+    Ok(ExitCode::SUCCESS)
+}
+
+/// Returns the command that reproduces the plots.
+fn command(args: &Args, tables: &Tables) -> String {
+    let line = Line::of("plot").words([result_folders::usual_folder(&tables.about.name)]).list("--metric", &args.metrics);
+    line.list("--by", &args.by).list("--worlds", &args.worlds).option("--front", &args.front).0
+}

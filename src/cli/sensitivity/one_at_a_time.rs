@@ -1,0 +1,100 @@
+//! Sensitivity of a scenario, changing one thing at a time: its parameters (tornado analysis) or its rules.
+
+use super::{Args, rule_changes_text, tornado_chart, tornado_text};
+use crate::cli::command_line::{Line, file_name};
+use crate::cli::progress::over_versions;
+use crate::cli::{Failure, Output, run_options, scenario};
+use crate::experiment::estimates;
+use crate::experiment::reform::{ReformRequest, reforms};
+use crate::experiment::tornado::{TornadoRequest, tornado};
+use crate::folder::{SENSITIVITY, WRITTEN};
+use crate::metrics::Columns;
+use crate::plan::REPORTED;
+use crate::report::{RuleChangeReport, TornadoReport, rule_change_metrics, selection::suggest};
+use crate::scenario::{Parameter, Scenario};
+use std::path::{Path, PathBuf};
+use std::process::ExitCode;
+
+/// The default number of runs per variant; with common random numbers a few suffice.
+const REPLICATES: u64 = 20;
+
+/// Varies the parameters left at their defaults, prints the report, and writes the table and the plot.
+///
+/// # Errors
+/// What is wrong with the scenario, a metric, the folder or the machine.
+pub fn run_tornado(args: &Args) -> Result<ExitCode, Failure> {
+    let edits = scenario::with_seed(&args.sets, args.seed);
+    // Only this way of loading reports warnings.
+    scenario::load(&args.target, &edits)?;
+    let (scenario, numbers) = Scenario::load_with_parameters(&args.target, &edits)?;
+    let assumptions: Vec<Parameter> = numbers.into_iter().filter(|parameter| args.all || !parameter.by_author).collect();
+    if assumptions.is_empty() {
+        let (place, found) = (args.target.display().to_string(), "none: the scenario sets them all");
+        let hint = "`--all` also varies the parameters that the scenario sets";
+        return Err(Failure::wrong(&place, found, "parameters left at their defaults", hint));
+    }
+    let metrics = &checked_metrics(args, &scenario)?;
+    let out = output_folder(args, &scenario, "assumptions")?;
+    let (replicates, threads) = (args.replicates.unwrap_or(REPLICATES), run_options::threads(args.threads));
+    let request = TornadoRequest { scenario: &scenario, assumptions: &assumptions, metrics, replicates, threads };
+    run_options::begin();
+    let found = over_versions(|seen| tornado(&request, &run_options::STOP, seen))?.ok_or_else(run_options::gone)?;
+    let (report, command) = (TornadoReport { request, found }, command(args, &scenario, replicates));
+    Output::of(args.json, || tornado_text::render(&report, args.all, &command), || &report)
+        .file(SENSITIVITY, estimates::tornado(&report.found, &assumptions))
+        .picture("tornado", tornado_chart::picture(&report, &command))
+        .deliver(&out, &out.join(SENSITIVITY))?;
+    Ok(ExitCode::from(if report.found.failed > 0 { 3 } else { 0 }))
+}
+
+/// Tries every change of one rule, prints the report and writes the table.
+///
+/// # Errors
+/// As [`run_tornado`].
+pub fn run_rule_changes(args: &Args) -> Result<ExitCode, Failure> {
+    let scenario = scenario::load(&args.target, &scenario::with_seed(&args.sets, args.seed))?;
+    checked_metrics(args, &scenario)?;
+    let metrics = rule_change_metrics(&scenario, &args.metrics)?;
+    let out = output_folder(args, &scenario, "rules")?;
+    let (replicates, threads) = (args.replicates.unwrap_or(REPLICATES), run_options::threads(args.threads));
+    let request = ReformRequest { scenario: &scenario, metrics: &metrics, replicates, threads };
+    run_options::begin();
+    let found = over_versions(|seen| reforms(&request, &run_options::STOP, seen))?.ok_or_else(run_options::gone)?;
+    let report = RuleChangeReport::new(&request, found);
+    Output::of(args.json, || rule_changes_text::render(&request, &report, &command(args, &scenario, replicates)), || &report)
+        .file(SENSITIVITY, estimates::reforms(&report.found, &metrics))
+        .deliver(&out, &out.join(SENSITIVITY))?;
+    Ok(ExitCode::from(if report.found.runs_failed > 0 { 3 } else { 0 }))
+}
+
+/// Checks that the scenario has the metrics named by `--metric`, and returns them, or the default ones if none is named.
+fn checked_metrics(args: &Args, scenario: &Scenario) -> Result<Vec<String>, Failure> {
+    let columns = Columns::of(scenario);
+    let known: Vec<&str> = columns.all().map(|column| column.id.as_str()).collect();
+    if let Some(id) = args.metrics.iter().find(|id| !known.contains(&id.as_str())) {
+        let hint = suggest(id, &known, &format!("`folkmoot metrics {}` lists them", args.target.display()));
+        return Err(Failure::wrong("the command line", &format!("`{id}`"), "a metric of the scenario", &hint));
+    }
+    let reported = REPORTED.iter().filter(|id| known.contains(id)).map(|id| (*id).to_owned());
+    Ok(if args.metrics.is_empty() { reported.collect() } else { args.metrics.clone() })
+}
+
+/// Returns the result folder, by default `output/SCENARIO-SUFFIX`, unless it holds files that this command does not write.
+fn output_folder(args: &Args, scenario: &Scenario, suffix: &str) -> Result<PathBuf, Failure> {
+    let out = args.out.clone().unwrap_or_else(|| Path::new("output").join(format!("{}-{suffix}", scenario.name)));
+    let Ok(entries) = std::fs::read_dir(&out) else { return Ok(out) };
+    let mut names: Vec<String> = entries.flatten().map(|entry| entry.file_name().to_string_lossy().into_owned()).collect();
+    names.sort();
+    let has_table = names.iter().any(|name| name == SENSITIVITY);
+    let is_own = |name: &str| [SENSITIVITY, WRITTEN, "plots"].contains(&name) || name.starts_with("sensitivity.kept");
+    let Some(name) = names.iter().find(|name| !has_table || !is_own(name)) else { return Ok(out) };
+    let expected = "a new or empty folder, or one with a tornado analysis";
+    Err(Failure::wrong(&out.display().to_string(), &format!("`{name}`"), expected, "`--out DIR` writes elsewhere"))
+}
+
+/// Returns the command that reproduces the analysis.
+fn command(args: &Args, scenario: &Scenario, replicates: u64) -> String {
+    let file = file_name(&args.target);
+    let line = Line::of("sensitivity").words([file]).sets(&args.sets).flag("--all", args.all).option("--metric", &args.metrics);
+    line.flag("--rules", args.rules).option("--seed", [scenario.seed]).option("--replicates", [replicates]).0
+}

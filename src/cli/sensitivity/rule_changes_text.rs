@@ -1,0 +1,62 @@
+//! Text output of `sensitivity --rules`: which rule to change first, what that gains and what it costs.
+
+use crate::cli::command_line::Line;
+use crate::cli::number_format::{aligned, apart, count};
+use crate::cli::trace_text::{wrapped, wrapped_after};
+use crate::experiment::reform::{FINAL_FACTOR, ReformRequest, Reforms, RuleEffect};
+use crate::metrics::{Better, Column};
+use crate::report::rule_changes::{RuleChangeReport, effects, format_value, from_to, metric_name};
+use crate::text::capital;
+use folkmoot_base::format;
+
+/// Renders the report; `again` is the command that reproduces it.
+pub fn render(request: &ReformRequest, report: &RuleChangeReport, again: &str) -> String {
+    let mut text = wrapped(&report.text, "");
+    for (letter, reform) in ('A'..).zip(&report.found.finalists) {
+        let doubt = match reform.effects[0].and_then(|effect| effect.is_gain) {
+            _ if reform.helps() => "",
+            Some(true) => " The gain is too small to matter.",
+            Some(false) | None => " No significant improvement.",
+        };
+        text += "\n";
+        text += &wrapped_after(&format!("{letter}  "), &format!("{}.{doubt}", capital(&reform.change.words)), "   ");
+        let is_listed = |(metric, effect): &(&Column, RuleEffect)| {
+            effect.is_gain.is_some() || metric.id == request.metrics[0].id || metric.better == Better::Neither
+        };
+        text += &aligned(effects(request, reform).filter(is_listed).map(|effect| row(request, effect)));
+        text += &format!("  {}\n", Line(String::new()).sets(&reform.change.edits).0);
+    }
+    let method = wrapped(&describe_method(request, &report.found), "");
+    format!("{text}\n{}\nAll differences are in sensitivity.csv.\nTo reproduce: {again}\n", method)
+}
+
+/// Describes the method and its limits.
+fn describe_method(request: &ReformRequest, found: &Reforms) -> String {
+    let ReformRequest { scenario, metrics, replicates, .. } = *request;
+    let (n, runs) = (found.screening.len(), count(replicates as usize, "run", "runs"));
+    let mut text = format!("The goal is {}. {} ", metrics[0].id, metrics[0].definition);
+    text += &format!("{n} single rule changes were screened on {runs} each, with common random numbers, seed {}.", scenario.seed);
+    let finals = format!(
+        "The numbers above come from {} new runs of each of the most promising changes. In brackets: 95 % intervals \
+             of the difference, simultaneous over these changes for each metric. Metrics that are not listed show no \
+             significant difference.",
+        FINAL_FACTOR * replicates
+    );
+    let turnout = "Where `turnout` is set, the length of the window does not affect turnout.";
+    for (holds, remark) in [
+        (found.n_stalling > 0, format!("Changes excluded because they leave more proposals undecided: {}.", found.n_stalling)),
+        (!found.finalists.is_empty(), finals),
+        (scenario.groups.iter().any(|group| group.turnout.is_some()), turnout.to_owned()),
+        (found.runs_failed > 0, format!("Failed runs, not counted: {}.", found.runs_failed)),
+    ] {
+        text.extend(holds.then(|| format!(" {remark}")));
+    }
+    text
+}
+
+fn row(request: &ReformRequest, (metric, effect): (&Column, RuleEffect)) -> [String; 4] {
+    let signed = |number: f64| format::signed(&format_value(metric.unit, number));
+    let interval = effect.interval.map(|[low, high]| format!("({} to {}{})", signed(low), signed(high), apart(metric.unit)));
+    let side = effect.is_gain.map_or("", |is_gain| if is_gain { "gain" } else { "cost" });
+    [format!("   {side:4}"), metric_name(request, metric), from_to(metric.unit, effect), interval.unwrap_or_default()]
+}

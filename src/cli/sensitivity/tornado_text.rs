@@ -1,0 +1,72 @@
+//! Text output of a tornado analysis: the main finding, then a table per outcome.
+
+use crate::cli::number_format::{aligned, apart, behind, count, full};
+use crate::cli::trace_text::wrapped;
+use crate::experiment::tornado::{Outcome, SwingEnd, Tornado};
+use crate::metrics::Unit;
+use crate::report::tornado::{TornadoReport, sentence, signed};
+use crate::stats::Interval;
+
+/// Bars that are listed of each outcome.
+const LISTED: usize = 12;
+
+/// Describes the variants and the runs.
+pub fn describe_runs(report: &TornadoReport) -> String {
+    let (days, seed) = (report.request.scenario.clock.days(report.request.scenario.horizon), report.request.scenario.seed);
+    format!(
+        "{} parameters, {} variants with {} of {days} days each, common random numbers, seed {seed}.",
+        report.request.assumptions.len(),
+        report.found.versions,
+        count(report.request.replicates as usize, "run", "runs")
+    )
+}
+
+/// Renders the report. `all` says that explicitly set parameters were varied too; `command` reproduces the report.
+pub fn render(report: &TornadoReport, all: bool, command: &str) -> String {
+    let mut text: String = report.found.outcomes.iter().map(|outcome| sentence(report, outcome)).collect();
+    let of = if all { "parameters of the scenario" } else { "parameters left at their defaults" };
+    let how = format!(
+        "{} The {of} were halved and doubled one at a time, or moved as far as the scenario allows. In brackets: 95 \
+             % intervals of the paired difference; * significant at 95 % after Holm's adjustment over all variants.",
+        describe_runs(report)
+    );
+    text += &format!("\n{}\n\n{}", report.request.scenario.question, wrapped(&how, ""));
+    for outcome in &report.found.outcomes {
+        text += &format!("\n{}", table(report, outcome));
+    }
+    let Tornado { idle, fixed, .. } = &report.found;
+    if !idle.is_empty() {
+        let paths: Vec<&str> = idle.iter().map(|&index| report.request.assumptions[index].path.as_str()).collect();
+        let note = format!("{} parameters change none of these metrics in any run: {}", idle.len(), paths.join(", "));
+        text += &format!("\n{}", wrapped(&note, ""));
+    }
+    if !fixed.is_empty() {
+        text += &format!("\n{} parameters were not varied, because they are 0 or can take no other value.\n", fixed.len());
+    }
+    if report.found.failed > 0 {
+        text += &format!("\n{} runs failed and are not counted.\n", report.found.failed);
+    }
+    text + &format!("\nAll differences are in sensitivity.csv.\nTo reproduce: {command}\n")
+}
+
+fn table(report: &TornadoReport, outcome: &Outcome) -> String {
+    let unit = outcome.metric.unit;
+    let base = outcome.base.map_or_else(|| "no value".to_owned(), |base| full(unit, base));
+    let mut rows = vec![["parameter", "current", "half", "double", ""].map(str::to_owned)];
+    for bar in outcome.bars.iter().take(LISTED) {
+        let parameter = &report.request.assumptions[bar.assumption];
+        let cell =
+            |name: &str| bar.ends.iter().find(|end| end.side.name() == name).map_or_else(String::new, |end| end_cell(unit, end));
+        let mark = if bar.told() { "*" } else { "" };
+        rows.push([parameter.path.clone(), parameter.shown(), cell("half"), cell("double"), mark.to_owned()]);
+    }
+    let more = outcome.bars.len().saturating_sub(LISTED);
+    let more = if more > 0 { format!("and {more} with smaller effects\n") } else { String::new() };
+    let points = behind("; differences in ", apart(unit).trim());
+    format!("{}, currently {base}{points}\n{}{more}", outcome.metric.id, aligned(rows))
+}
+
+fn end_cell(unit: Unit, end: &SwingEnd) -> String {
+    let interval = |Interval { low, high, .. }| format!(" ({} to {})", signed(unit, low), signed(unit, high));
+    format!("{}: {}{}", end.to, signed(unit, end.paired.difference), end.paired.interval.map_or_else(String::new, interval))
+}

@@ -1,0 +1,107 @@
+//! Runs a sweep or a merge, then the final analysis that its design and experiment file require.
+//!
+//! ```text
+//!   walks or blocks      what outcomes depend on          as `folkmoot sensitivity DIR`
+//!   `cases`              where they happen                as `folkmoot discover DIR --where CASES`
+//!   `baseline`           what differs from it             as `folkmoot summarize DIR`
+//!   none of these        which settings are best          the tables of the sweep itself
+//! ```
+
+use super::text;
+use crate::cli::{Failure, Output, discover, messages, plot, plot_option, run_options, sensitivity, summarize, usual};
+use crate::experiment::sweep::{SweepRequest, SweepResults};
+use crate::export::Plots;
+use crate::export::survey::SAMPLED;
+use crate::export::sweep::SweepSummary;
+use crate::folder::{Kind, Mode};
+use crate::metrics::Unit;
+use crate::plan::Plan;
+use crate::report::{SweepReport, discovery::condition::Condition};
+use std::path::Path;
+use std::process::ExitCode;
+
+/// The most settings that get a panel each.
+const MAX_PANELS: usize = 12;
+
+/// Validates the experiment's `cases` before anything is run.
+///
+/// # Errors
+/// When the cases of the experiment cannot be read.
+pub fn check_cases(plan: &Plan, experiment: &Path) -> Result<(), Failure> {
+    let Some(cases) = &plan.asked.cases else { return Ok(()) };
+    let metrics: Vec<(&str, Option<Unit>)> = plan.columns.iter().map(|column| (column.id.as_str(), Some(column.unit))).collect();
+    Ok(Condition::parse(cases, &format!("{}, `cases`", experiment.display()), &metrics).map(drop)?)
+}
+
+/// Rejects `--series raw` for an experiment without reporting dates.
+pub fn ensure_series(plan: &Plan, raw: bool) -> Result<(), Failure> {
+    if raw && plan.dated.is_empty() {
+        let hint = "set `report_every = \"30 days\"` at the top of the experiment, or omit `--series`";
+        return Err(Failure::wrong("--series raw", "an experiment without reporting dates", "one with `report_every`", hint));
+    }
+    Ok(())
+}
+
+/// Runs a sweep to its end and prints its report; `again` is the command that reproduces it.
+pub fn execute(request: &SweepRequest, json: bool, again: &str) -> Result<ExitCode, Failure> {
+    ensure_series(request.plan, request.how.raw)?;
+    let hint = run_options::way_on(request.how.mode == Mode::Force);
+    let (mut finished, already) = run_options::run_sweep(request, &hint)?;
+    let text = match &finished.told {
+        Some(summary) => analyse(request.plan, summary, &finished, request.how.out, again)?,
+        // A shard is reported by `merge`.
+        None => String::new(),
+    };
+    let model = request.parts.map_or_else(|| request.plan.model_version.clone(), |parts| parts.manifest().model_label());
+    Output::of(json, || text, || SweepReport::new(request.plan, &finished, &model)).print()?;
+    let undrawn = finished.told.as_mut().and_then(|told| told.undrawn.take());
+    let code = run_options::complete(request.how.out, already, &finished.runs, undrawn)?;
+    if request.shard.is_some() {
+        messages::say("hint: `folkmoot merge` combines the shards once all have finished");
+    }
+    Ok(code)
+}
+
+/// Runs the analyses, writes their tables and plots into the folder, and returns the text.
+///
+/// # Errors
+/// When the tables cannot be read. An analysis that does not apply to these runs only gives a warning.
+fn analyse(plan: &Plan, summary: &SweepSummary, finished: &SweepResults, folder: &Path, again: &str) -> Result<String, Failure> {
+    let asked = &plan.asked;
+    let mut answers = Vec::new();
+    if asked.depends {
+        answers.push(sensitivity::analyse_sweep(folder));
+    }
+    if let Some(cases) = &asked.cases {
+        answers.push(discover::analyse(&usual([format!("--where={cases}")], folder)));
+    }
+    if !asked.baseline.is_empty() {
+        answers.push(summarize::analyse(&usual(["--force"], folder)));
+    }
+    let picture = match summary.settings.len() {
+        1 if !asked.depends => Some(Kind::Intervals),
+        n if n > SAMPLED => Some(Kind::Multiples),
+        _ => None,
+    };
+    let over_time = (!plan.dated.is_empty() && summary.settings.len() <= MAX_PANELS).then_some(Kind::Time);
+    for kind in picture.into_iter().chain(over_time).filter(|_| plot_option::chosen() != Plots::None) {
+        plot::run(&usual(["--kind", kind.word()], folder)).map(drop).or_else(warn_if_invalid)?;
+    }
+    let mut texts = Vec::new();
+    for answer in answers {
+        match answer {
+            Ok(text) => texts.push(text),
+            Err(failure) => warn_if_invalid(failure)?,
+        }
+    }
+    Ok(text::render(plan, summary, finished, &texts, again))
+}
+
+/// Turns invalid input into a warning, because the sweep itself is complete. Other failures are passed on.
+fn warn_if_invalid(failure: Failure) -> Result<(), Failure> {
+    if failure.is_wrong_request() {
+        messages::say_rendered(&failure.as_warning());
+        return Ok(());
+    }
+    Err(failure)
+}

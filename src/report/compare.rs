@@ -1,0 +1,130 @@
+//! The report of `folkmoot compare`.
+
+use super::json::{self, merge};
+use super::{Variant, invalid, number_format::once};
+use crate::error::Error;
+use crate::experiment::compare::{Change, Comparison, Contrast, Pair};
+use crate::metrics::{Column, Columns, waits_by_kind};
+use crate::runs::MODEL_VERSION;
+use crate::story::outcome_word;
+use serde::{Serialize, Serializer};
+use serde_json::{Value, json};
+
+/// The differences between rule sets that were run with common random numbers.
+pub struct CompareReport<'a> {
+    /// The rule sets, which all have the same seed.
+    pub variants: &'a [Variant],
+    /// The number of runs of each.
+    pub replicates: u64,
+    /// What [`compare`](crate::experiment::compare::compare) returned for their scenarios, in the same order.
+    pub comparison: Comparison,
+    /// Whether the user chose the metrics; they then take the place of the headline metrics in the verdict.
+    pub has_chosen_metrics: bool,
+}
+
+/// Checks that all rule sets have the named metrics. With none named, returns the organisation-wide metrics and the waits by
+/// kind of decision.
+///
+/// # Errors
+/// When a rule set lacks a named metric.
+pub fn compared_metrics(variants: &[Variant], named: &[String]) -> Result<Vec<String>, Error> {
+    let columns: Vec<Columns> = variants.iter().map(|variant| Columns::of(&variant.scenario)).collect();
+    if named.is_empty() {
+        let waits = waits_by_kind(&Vec::from_iter(variants.iter().map(|variant| &variant.scenario)));
+        let plain = columns[0].all().filter(|column| column.is_plain()).map(|column| column.id.clone());
+        return Ok(plain.chain(waits.into_iter().map(|(_, id)| id)).collect());
+    }
+    for id in named {
+        for (variant, columns) in variants.iter().zip(&columns) {
+            if !columns.all().any(|column| column.id == *id) {
+                let expected = format!("a metric of `{}`", variant.label);
+                return Err(invalid("--metrics", &format!("`{id}`"), &expected, "`folkmoot metrics` lists them"));
+            }
+        }
+    }
+    Ok(once(named.iter().cloned()))
+}
+
+impl CompareReport<'_> {
+    /// Returns the metric of a contrast.
+    pub(crate) fn metric(&self, contrast: &Contrast) -> &Column {
+        &self.comparison.standings[contrast.metric].metric
+    }
+
+    /// Returns the labels of the two rule sets of a pair.
+    pub(crate) fn labels(&self, pair: &Pair) -> [&str; 2] {
+        pair.of.map(|which| self.variants[which].label.as_str())
+    }
+
+    /// Lists the ids of the metrics whose contrast meets a condition; `None` if there are none.
+    pub(crate) fn ids_where(&self, pair: &Pair, condition: impl Fn(&&Contrast) -> bool) -> Option<String> {
+        let ids: Vec<&str> = pair.contrasts.iter().filter(condition).map(|contrast| self.metric(contrast).id.as_str()).collect();
+        (!ids.is_empty()).then(|| ids.join(", "))
+    }
+
+    /// Warns of metrics that are compared over some runs only.
+    pub(crate) fn warning(&self, pair: &Pair) -> Option<String> {
+        let failed: u64 = pair.of.iter().map(|&which| self.comparison.failed[which]).sum();
+        let ids = self.ids_where(pair, |contrast| contrast.paired.is_some_and(|of| of.n as u64 + failed < self.replicates))?;
+        let caveat = "these results describe only the runs that do, which may not be typical";
+        Some(format!("not every run has a value of {ids} under both rule sets: {caveat}"))
+    }
+
+    fn pair_json(&self, pair: &Pair) -> Value {
+        let metrics = pair.contrasts.iter().map(|contrast| (&self.metric(contrast).id, contrast_json(contrast)));
+        let ([a, b], changes) = (self.labels(pair), &pair.changes);
+        let fates = json!({
+            "submitted_a": changes.submitted[0],
+            "submitted_b": changes.submitted[1],
+            "matched": changes.matched,
+            "changed": changes.changed,
+            "changes": Value::from_iter(changes.kinds().iter().map(|change| self.change_json(pair, change))),
+        });
+        json!({ "a": a, "b": b, "metrics": Value::from_iter(metrics), "warning": self.warning(pair), "fates": fates })
+    }
+
+    fn change_json(&self, pair: &Pair, change: &Change) -> Value {
+        let Change { outcomes, parted: [parted_a, parted_b], n, harmful, example } = change;
+        let [from, to] = outcomes.map(|outcome| outcome.map_or("open", outcome_word));
+        let [trace_a, trace_b] = pair.of.map(|which| self.variants[which].trace(example.replicate, &example.proposal));
+        let example = json!({
+            "replicate": example.replicate,
+            "proposal": example.proposal,
+            "told_a": example.told[0],
+            "told_b": example.told[1],
+            "trace_a": trace_a,
+            "trace_b": trace_b,
+        });
+        json!({ "from": from, "to": to, "n": n, "harmful": harmful, "parted_a": parted_a, "parted_b": parted_b, "example": example })
+    }
+}
+
+impl Serialize for CompareReport<'_> {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let Comparison { standings, pairs, failed } = &self.comparison;
+        let scenarios = self.variants.iter().zip(failed).map(|(variant, failed)| {
+            let command = variant.run(self.replicates);
+            json!({ "label": variant.label, "scenario": variant.scenario.name, "command": command, "runs_failed": failed })
+        });
+        let metrics = standings.iter().map(|scores| (&scores.metric.id, json!({ "n": scores.n, "best": scores.best })));
+        let object = json!({
+            "seed": json::seed(self.variants[0].scenario.seed),
+            "replicates": self.replicates,
+            "model_version": MODEL_VERSION,
+            "scenarios": Value::from_iter(scenarios),
+            "metrics": Value::from_iter(metrics),
+            "pairs": Value::from_iter(pairs.iter().map(|pair| self.pair_json(pair))),
+        });
+        object.serialize(serializer)
+    }
+}
+
+fn contrast_json(&Contrast { paired, p_holm, .. }: &Contrast) -> Value {
+    let means = json!({
+        "a": paired.map(|paired| paired.a),
+        "b": paired.map(|paired| paired.b),
+        "difference": paired.map(|paired| paired.difference),
+        "method": paired.and_then(|paired| paired.interval).map(|interval| interval.method.name()),
+    });
+    merge(json::difference(paired, p_holm), means)
+}

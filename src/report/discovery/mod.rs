@@ -1,0 +1,168 @@
+//! The report of `folkmoot discover`.
+
+pub(crate) mod condition;
+pub(crate) mod inputs;
+
+use super::json::merge;
+use super::{invalid, number_format::full, selection};
+use crate::discovery::{Bounds, CaseCount, Discovery, FinalBox, Growth, Limit, Node, Search, discover, tree};
+use crate::error::Error;
+use crate::experiment::origin::OriginError;
+use crate::tables::{Axis, Tables};
+use condition::Condition;
+use inputs::{Name, SearchSpace, admitted_values, ends, short_name};
+use serde::{Serialize, Serializer};
+use serde_json::{Value, json};
+use std::path::Path;
+
+/// The regions of a sweep's inputs in which a condition holds.
+pub struct DiscoveryReport<'a> {
+    /// The tables that were searched.
+    pub tables: &'a Tables,
+    /// The boxes that PRIM found.
+    pub found: Discovery,
+    /// The classification tree.
+    pub tree: Node,
+    /// The points, runs and cases, including those held out.
+    pub all: CaseCount,
+    /// The number of points held out of the search.
+    pub n_held_out: usize,
+    pub(crate) condition: Condition,
+    pub(crate) searched: SearchSpace,
+}
+
+impl<'a> DiscoveryReport<'a> {
+    /// Searches the `axes` (paths; all that vary if empty) for runs that meet a condition such as `drained_share > 20%`.
+    /// `folder` names the results in errors.
+    ///
+    /// # Errors
+    /// When the condition, an axis or the peeling share is invalid, nothing varies, or all runs or none meet the condition.
+    pub fn new(tables: &'a Tables, folder: &Path, condition: &str, axes: &[String], search: Search) -> Result<Self, OriginError> {
+        let metrics: Vec<_> = tables.metrics.iter().map(|metric| (metric.id.as_str(), metric.unit)).collect();
+        let condition = Condition::parse(condition, "--where", &metrics)?;
+        let axes = varying_axes(tables, folder, axes)?;
+        let values = tables.values(&[condition.metric])?.remove(0);
+        ensure_some_cases(tables, &condition, &values)?;
+        check_alpha(search.patience.alpha)?;
+        let searched = inputs::search_space(tables, &axes, &condition, &values);
+        let found = discover(&searched.cases, search);
+        let tree =
+            tree(&searched.cases, Growth { depth: 3, least: search.patience.least, level: search.level, seed: search.seed });
+        let n_held_out = found.searched.iter().filter(|searched| !**searched).count();
+        Ok(DiscoveryReport { tables, found, tree, all: searched.cases.tally(|_| true), n_held_out, condition, searched })
+    }
+
+    /// Returns the axis of an input, by the index that boxes and the tree use.
+    pub fn axis(&self, input: usize) -> &'a Axis {
+        &self.tables.axes[self.searched.axes[input]]
+    }
+
+    /// Describes the limits of a box.
+    pub(crate) fn describe(&self, bounds: &Bounds, name: Name) -> String {
+        let limits = bounds.restricted().into_iter().map(|input| inputs::limit(self.axis(input), &bounds.0[input], name));
+        limits.collect::<Vec<String>>().join(" and ")
+    }
+
+    fn box_json(&self, found: &FinalBox) -> Value {
+        let held = found.held.as_ref().map(|held| {
+            let interval = held.interval(&self.searched.cases, 0.95);
+            json!({
+                "points": held.inside.points,
+                "runs": held.inside.runs,
+                "cases": held.inside.hits,
+                "density": held.inside.density(),
+                "low": interval.map(|interval| interval.low),
+                "high": interval.map(|interval| interval.high),
+                "coverage": held.coverage(),
+            })
+        });
+        let limits = found.restrictions.iter().map(|limit| {
+            let test = json!({ "p": limit.p, "density_without": limit.density_without });
+            merge(self.limit_json(limit.input, &found.bounds.0[limit.input]), test)
+        });
+        json!({
+            "words": self.describe(&found.bounds, short_name),
+            "coverage": found.step.coverage,
+            "density": found.step.density,
+            "mass": found.step.mass,
+            "runs": found.step.tally.runs,
+            "cases": found.step.tally.hits,
+            "p": found.p,
+            "held_back": held,
+            "limits": Value::from_iter(limits),
+        })
+    }
+
+    fn limit_json(&self, input: usize, limit: &Limit) -> Value {
+        let (axis, [low, high]) = (self.axis(input), ends(limit));
+        let values = matches!(limit, Limit::Among(_)).then(|| admitted_values(axis, limit));
+        json!({ "path": axis.path, "low": low, "high": high, "values": values })
+    }
+
+    fn node_json(&self, node: &Node) -> Value {
+        let tally = json!({ "runs": node.tally.runs, "cases": node.tally.hits });
+        let Some(split) = &node.parting else { return tally };
+        let branch = |(limit, child)| merge(self.limit_json(split.input, limit), json!({ "node": self.node_json(child) }));
+        merge(tally, json!({ "p": split.p, "ways": Value::from_iter(split.limits.iter().zip(&split.ways).map(branch)) }))
+    }
+}
+
+impl Serialize for DiscoveryReport<'_> {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let Discovery { boxes, last, .. } = &self.found;
+        let object = json!({
+            "name": self.tables.about.name,
+            "where": self.condition.shown,
+            "runs": self.all.runs,
+            "cases": self.all.hits,
+            "points": self.all.points,
+            "points_held_back": self.n_held_out,
+            "p": last.as_ref().map(|ending| ending.p).or(boxes.last().map(|found| found.p)),
+            "boxes": Value::from_iter(boxes.iter().map(|found| self.box_json(found))),
+            "tree": self.node_json(&self.tree),
+        });
+        object.serialize(serializer)
+    }
+}
+
+/// Checks the share that one peeling step removes.
+fn check_alpha(share: f64) -> Result<(), Error> {
+    if (0.001..=0.5).contains(&share) {
+        return Ok(());
+    }
+    let hint = "each step removes a small share of the runs: 5 % is usual, 2 % searches more finely";
+    Err(invalid("--alpha", &format!("{} %", 100.0 * share), "a share between 0.1 % and 50 %", hint))
+}
+
+/// Returns the named axes that vary, or all that vary if none is named.
+fn varying_axes(tables: &Tables, folder: &Path, named: &[String]) -> Result<Vec<usize>, Error> {
+    let asked = selection::axes(tables, "--inputs", named)?;
+    let all = if asked.is_empty() { (0..tables.axes.len()).collect() } else { asked };
+    let varying: Vec<usize> = all.into_iter().filter(|&axis| tables.axes[axis].varies()).collect();
+    if varying.is_empty() {
+        let place = folder.display().to_string();
+        let hint = "`folkmoot sweep` varies rules and worlds; `folkmoot new --experiment` writes an experiment to start from";
+        return Err(invalid(&place, "results in which nothing was varied", "a sweep", hint));
+    }
+    Ok(varying)
+}
+
+/// There is nothing to search where all runs are cases, or none is.
+fn ensure_some_cases(tables: &Tables, condition: &Condition, values: &[Option<f64>]) -> Result<(), Error> {
+    let mut known: Vec<f64> = values.iter().flatten().copied().collect();
+    let id = &tables.metrics[condition.metric].id;
+    let cases = known.iter().filter(|value| condition.holds(**value)).count();
+    if cases > 0 && cases < known.len() {
+        return Ok(());
+    }
+    let expected = "a condition that some runs meet and others do not";
+    if known.is_empty() {
+        return Err(invalid("--where", &format!("no run with a value of `{id}`"), expected, "choose another metric"));
+    }
+    let found = if cases == 0 { format!("none of {} runs", known.len()) } else { format!("all {} runs", known.len()) };
+    known.sort_by(f64::total_cmp);
+    let unit = tables.metrics[condition.metric].unit;
+    let [low, middle, high] = [0, known.len() / 2, known.len() - 1].map(|at| full(unit, known[at]));
+    let hint = format!("in these results `{id}` ranges from {low} to {high}, with a median of {middle}");
+    Err(invalid("--where", &found, expected, &hint))
+}

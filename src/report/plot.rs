@@ -1,0 +1,186 @@
+//! The report of `folkmoot plot`, and the conversion of result tables to the data of its plots.
+
+use super::number_format::{behind, once};
+use super::{invalid, selection};
+use crate::error::Error;
+use crate::export::survey::{Front, Lever, Response, SAMPLED, Survey, Trend, shown_settings};
+use crate::export::{Drawing, Head};
+use crate::folder::Kind;
+use crate::tables::{Column, Levels, Question, Settings, Standing, Tables, answer, course, scale, standings};
+use serde::Serialize;
+use std::path::Path;
+
+/// The plots drawn from result tables.
+#[derive(Default, Serialize)]
+pub struct PlotReport {
+    /// The paths of the files; empty until the caller has written the drawings.
+    pub written: Vec<String>,
+    /// The title of each plot that was drawn.
+    pub titles: Vec<String>,
+    /// The kinds of plot that do not fit the design.
+    pub skipped: Vec<SkippedPlot>,
+    /// Each plot that fits the design, or why it could not be drawn. Not serialised.
+    #[serde(skip)]
+    pub drawings: Vec<(Kind, Result<Drawing, Error>)>,
+}
+
+/// A kind of plot that does not fit the design.
+#[derive(Serialize)]
+pub struct SkippedPlot {
+    /// Its name.
+    pub kind: &'static str,
+    /// The design that it needs.
+    pub needs: &'static str,
+    /// The design that the tables have.
+    pub found: String,
+}
+
+impl PlotReport {
+    /// Draws the given kinds of plot, or all that fit if none is given. `folder` names the results in errors.
+    ///
+    /// # Errors
+    /// When a given kind does not fit the design, or no kind does.
+    pub fn new(survey: &Survey, kinds: &[Kind], folder: &Path) -> Result<Self, Error> {
+        let misfit = |kind: Kind| {
+            let hint =
+                "`--by PATH,...` chooses the levers to group by; without `--kind`, every plot that fits the design is drawn";
+            Err(invalid(&format!("{} of {}", kind.word(), folder.display()), &survey.lacks(kind), kind.needs(), hint))
+        };
+        let mut report = PlotReport::default();
+        for &kind in if kinds.is_empty() { &Kind::ALL } else { kinds } {
+            if let Some(drawn) = survey.draw(kind).transpose() {
+                report.titles.extend(drawn.as_ref().ok().map(Drawing::title));
+                report.drawings.push((kind, drawn));
+            } else if kinds.is_empty() {
+                report.skipped.push(SkippedPlot { kind: kind.word(), needs: kind.needs(), found: survey.lacks(kind) });
+            } else {
+                return misfit(kind);
+            }
+        }
+        if report.titles.is_empty() && !report.skipped.is_empty() { misfit(Kind::Intervals) } else { Ok(report) }
+    }
+}
+
+/// The most settings whose individual runs are kept, for their distribution functions.
+const MAX_ECDF_SETTINGS: usize = 8;
+
+/// Collects the data for plots of `metrics` (ids), grouped by the axes in `by` (paths); an empty list selects the command's default.
+/// `front` names two metrics as `--front` does, and `command` goes into the captions.
+///
+/// # Errors
+/// When an axis or a metric does not exist, or the tables cannot be read.
+pub fn plot_data(
+    tables: &Tables,
+    metrics: &[String],
+    by: &[String],
+    front: Option<&str>,
+    command: String,
+) -> Result<Survey, Error> {
+    let settings = &selection::settings(tables, by)?;
+    let (metrics, pair) = (selection::metrics(tables, metrics)?, front_metrics(tables, front)?);
+    let all = once(metrics.iter().copied().chain(pair.into_iter().flatten().map(|(metric, _)| metric)));
+    let values = tables.values(&all)?;
+    let mut responses: Vec<Response> =
+        all.iter().zip(&values).map(|(metric, values)| response(tables, settings, *metric, values)).collect();
+    let courses = tables.over_time(settings, &all)?.unwrap_or_default();
+    responses.iter_mut().zip(courses).for_each(|(response, courses)| response.courses = courses);
+    let front = pair.filter(|_| settings.len() <= SAMPLED).map(|pair| {
+        let places = pair.map(|(metric, _)| all.iter().position(|known| *known == metric).unwrap_or(0));
+        let more = pair.map(|(_, more)| more);
+        let found = standings(tables, settings, places.map(|place| values[place].as_slice()), more);
+        let found = found.into_iter().map(|standing| standing.unwrap_or(Standing::Dominated));
+        Front { metrics: places, more, places: found.collect() }
+    });
+    let worlds = if settings.n_worlds > 1 { format!(" in {} worlds", settings.n_worlds) } else { String::new() };
+    let seed = tables.about.seed.map_or_else(String::new, |seed| format!(", seed {seed}"));
+    let other_model = tables.about.model_version.as_ref().filter(|version| *version != crate::runs::MODEL_VERSION);
+    let model = other_model.map_or_else(String::new, |version| format!(", model version {version}"));
+    let failed = if tables.failed > 0 { format!(", {} more failed", tables.failed) } else { String::new() };
+    let beside = behind(", ", &settings.beside());
+    let lever = |(place, &axis): (usize, &usize)| Lever::of(&tables.axes[axis].name, &settings.values(place));
+    Ok(Survey {
+        head: Head {
+            name: tables.about.name.clone(),
+            question: tables.about.question.clone(),
+            basis: format!("{} runs{worlds}{beside}{failed}{seed}{model}.", tables.n_rows()),
+            command,
+        },
+        over: settings.over,
+        drawn: metrics.len(),
+        levers: settings.by.iter().enumerate().map(lever).collect(),
+        settings: shown_settings(&settings.cells),
+        metrics: responses,
+        front,
+    })
+}
+
+fn response(tables: &Tables, settings: &Settings, metric: usize, values: &[Option<f64>]) -> Response {
+    let sampled = settings.len() > SAMPLED;
+    let sights = answer(tables, settings, metric, values, Question { baseline: 0, zone: 0.0 }).sights;
+    let kept = if settings.len() > MAX_ECDF_SETTINGS { 0 } else { settings.len() };
+    Response {
+        measure: tables.metrics[metric].clone(),
+        sights,
+        runs: (0..kept).map(|setting| settings.units(&Column(tables, values), setting)).collect(),
+        courses: Vec::new(),
+        trends: if sampled { trends(tables, metric, values) } else { Vec::new() },
+    }
+}
+
+/// The metric along every axis that varies.
+fn trends(tables: &Tables, metric: usize, values: &[Option<f64>]) -> Vec<Trend> {
+    let kind = crate::stats::of_means(tables.metrics[metric].kind(values.iter().flatten().copied()));
+    let axes = tables.axes.iter().filter(|axis| axis.varies());
+    let trend = |axis: &crate::tables::Axis| Trend {
+        axis: axis.name.clone(),
+        suffix: scale(axis).1,
+        classes: match &axis.levels {
+            Levels::Words(words, _) => Some(words.clone()),
+            Levels::Numbers(..) => None,
+        },
+        bins: course(tables, axis, values, kind),
+    };
+    axes.map(trend).collect()
+}
+
+/// A metric, and whether more of it is better.
+type Objective = (usize, bool);
+
+/// Candidates for the default axes of the front: throughput and power balance.
+const DEFAULT_FRONT: [[&str; 3]; 2] = [
+    ["decisions_per_month", "delivered_value_per_month", "delay_median_days"],
+    ["power_imbalance", "decisive_share_top", "harm_passed_share"],
+];
+
+/// The metrics of the front; `None` if none is named and the tables lack the default ones.
+fn front_metrics(tables: &Tables, front: Option<&str>) -> Result<Option<[Objective; 2]>, Error> {
+    let Some(text) = front else {
+        let [one, other] = DEFAULT_FRONT.map(|ids| {
+            let metric = ids.iter().find_map(|id| tables.metric(id))?;
+            Some((metric, tables.metrics[metric].better.more()?))
+        });
+        return Ok(one.zip(other).map(Into::into));
+    };
+    let parts: Vec<&str> = text.split(',').map(str::trim).collect();
+    let [one, other] = parts.as_slice() else {
+        let hint = "for example `--front decisions_per_month:up,power_imbalance:down`";
+        return Err(invalid("--front", &format!("`{text}`"), "two metrics with a comma between them", hint));
+    };
+    Ok(Some([parse_objective(tables, one)?, parse_objective(tables, other)?]))
+}
+
+/// `ID`, `ID:up` or `ID:down`.
+fn parse_objective(tables: &Tables, text: &str) -> Result<Objective, Error> {
+    let (id, way) = text.split_once(':').map_or((text, None), |(id, way)| (id, Some(way)));
+    let metric = selection::metric(tables, "--front", id)?;
+    let more = match way {
+        Some("up") => Some(true),
+        Some("down") => Some(false),
+        Some(_) => None,
+        None => tables.metrics[metric].better.more(),
+    };
+    more.map(|more| (metric, more)).ok_or_else(|| {
+        let hint = format!("write `{id}:up` if higher is better, `{id}:down` if lower is better");
+        invalid("--front", &format!("`{text}`"), "a metric with a direction", &hint)
+    })
+}

@@ -1,0 +1,125 @@
+//! The report of `folkmoot sensitivity --rules`.
+
+use super::number_format::{once, suffix, value};
+use super::{invalid, json};
+use crate::error::Error;
+use crate::experiment::reform::{Reform, ReformRequest, Reforms, RuleEffect};
+use crate::metrics::{Better, Column, Columns, Unit, name};
+use crate::runs::MODEL_VERSION;
+use crate::scenario::Scenario;
+use crate::story::words::list;
+use folkmoot_base::format;
+use serde::Serialize;
+
+/// The metrics reported for every change. The first is the goal unless another is named: neither passing nor stopping everything reaches it.
+const OUTCOMES: [&str; 6] =
+    ["decision_quality", THEFT, HARM, "good_blocked_share", "delay_median_censored_days", "governance_hours_per_decision"];
+const THEFT: &str = "drained_share";
+const HARM: &str = "harm_passed_share";
+
+/// Which rule of a scenario to change first, and what that gains and costs.
+#[derive(Serialize)]
+pub struct RuleChangeReport<'a> {
+    /// The scenario's name.
+    pub scenario: &'a str,
+    /// The random seed.
+    #[serde(serialize_with = "json::serialize_seed")]
+    pub seed: u64,
+    /// The number of runs of each change in the screening.
+    pub replicates: u64,
+    /// The version of the model.
+    pub model_version: &'a str,
+    /// The recommendation, in sentences.
+    pub text: String,
+    /// The ids of the metrics, the goal first.
+    pub metrics: Vec<&'a str>,
+    /// The changes and their effects.
+    #[serde(flatten)]
+    pub found: Reforms,
+}
+
+impl<'a> RuleChangeReport<'a> {
+    /// Reports what [`reforms`](crate::experiment::reform::reforms) returned for a request.
+    pub fn new(request: &ReformRequest<'a>, found: Reforms) -> Self {
+        let ReformRequest { scenario: Scenario { name, seed, .. }, metrics, replicates, .. } = *request;
+        let (text, metrics) = (advice(request, &found), metrics.iter().map(|metric| metric.id.as_str()).collect());
+        RuleChangeReport { scenario: name, seed: *seed, replicates, model_version: MODEL_VERSION, text, metrics, found }
+    }
+}
+
+/// Returns the metrics for judging rule changes: the named ones that the scenario has, then the usual ones. The first is the goal.
+///
+/// # Errors
+/// When neither higher nor lower values of the goal are better.
+pub fn rule_change_metrics(scenario: &Scenario, named: &[String]) -> Result<Vec<Column>, Error> {
+    let usual = OUTCOMES.into_iter().filter(|id| *id != THEFT || scenario.organisation.adversary.is_some());
+    let (ids, columns) = (once(named.iter().map(String::as_str).chain(usual)), Columns::of(scenario));
+    let metrics: Vec<Column> = ids.iter().filter_map(|id| columns.all().find(|column| column.id == *id).cloned()).collect();
+    if metrics[0].better == Better::Neither {
+        let hint = format!("name the goal first: `--metric {},{}`", OUTCOMES[0], ids[0]);
+        return Err(invalid("the command line", &format!("`{}`", ids[0]), "a metric for which higher or lower is better", &hint));
+    }
+    Ok(metrics)
+}
+
+/// The change, what it gains and what it costs.
+fn advice(request: &ReformRequest, found: &Reforms) -> String {
+    let goal = metric_name(request, &request.metrics[0]);
+    if found.screening.iter().all(|reform| reform.effects[0].is_none()) {
+        let hint = "`folkmoot run` shows whether anything gets decided; `--metric` sets another goal, such as `backlog`.";
+        return format!("No change can be evaluated: under the current rules no run has a value for {goal}. {hint}");
+    }
+    let is_attacked = request.scenario.organisation.adversary.is_some();
+    let scope =
+        if is_attacked { "This applies to the attack in the scenario; `folkmoot stress` lets the adversary adapt. " } else { "" };
+    let Some(best) = found.finalists.first().filter(|best| best.helps()) else {
+        return format!("{scope}None of {} single rule changes significantly improves {goal}.", found.screening.len());
+    };
+    let [gains, costs] = [true, false].map(|is_gain| {
+        let describe = |(metric, effect): (&Column, RuleEffect)| {
+            format!("{} ({})", metric_name(request, metric), from_to(metric.unit, effect))
+        };
+        effects(request, best).filter(|(_, effect)| effect.is_gain == Some(is_gain)).map(describe).collect::<Vec<String>>()
+    });
+    let costs = if costs.is_empty() {
+        "is not significantly worse on any measured metric".to_owned()
+    } else {
+        format!("worse on {}", list(&costs))
+    };
+    let mut text = format!("{scope}Change this first ({}): it does better on {}, and {costs}.", best.change.words, list(&gains));
+    let reach = |reform: &Reform| reform.effects[0].and_then(|effect| effect.interval);
+    let overlaps = |other: &Reform| reach(best).zip(reach(other)).is_some_and(|(a, b)| a[0] <= b[1] && b[0] <= a[1]);
+    let rivals: Vec<String> = ('B'..)
+        .zip(&found.finalists[1..])
+        .filter(|(_, other)| other.helps() && overlaps(other))
+        .map(|(letter, _)| letter.into())
+        .collect();
+    if !rivals.is_empty() {
+        text += &format!(" {} may be as good.", list(&rivals));
+    }
+    let warnings = |edits| Scenario::parse_with("", &request.scenario.resolved, edits).map(|(_, all)| all).unwrap_or_default();
+    let known = warnings(&[]);
+    if let Some(new) = warnings(&best.change.edits).iter().find(|new| known.iter().all(|old| old.message != new.message)) {
+        text += &format!(" After this change, `check` warns: {}.", new.message);
+    }
+    text
+}
+
+pub fn effects<'a>(request: &ReformRequest<'a>, reform: &'a Reform) -> impl Iterator<Item = (&'a Column, RuleEffect)> {
+    request.metrics.iter().zip(&reform.effects).filter_map(|(metric, effect)| Some((metric, (*effect)?)))
+}
+
+/// Names a metric. `run` separates honest harm from theft; here they are one number.
+pub fn metric_name(request: &ReformRequest, metric: &Column) -> String {
+    let has_thefts = metric.id == HARM && request.scenario.organisation.adversary.is_some();
+    name(&metric.id) + if has_thefts { ", thefts included" } else { "" }
+}
+
+pub fn from_to(unit: Unit, effect: RuleEffect) -> String {
+    format!("from {} to {}{}", format_value(unit, effect.before), format_value(unit, effect.after), suffix(unit))
+}
+
+/// A score moves in its third digit.
+pub fn format_value(unit: Unit, number: f64) -> String {
+    if unit == Unit::Score { format::fixed(number, 3) } else { value(unit, number) }
+}

@@ -1,0 +1,52 @@
+//! The report of `folkmoot run`.
+
+use super::{json, stage_highlights::highlights};
+use crate::experiment::RunResults;
+use crate::metrics::StageTotals;
+use crate::runs::MODEL_VERSION;
+use crate::scenario::Scenario;
+use crate::stats::Summary;
+use serde::Serialize;
+
+/// The results of one scenario over many runs.
+#[derive(Serialize)]
+pub struct RunReport<'a> {
+    /// The scenario's name.
+    pub scenario: &'a str,
+    /// The random seed.
+    #[serde(serialize_with = "json::serialize_seed")]
+    pub seed: u64,
+    /// The number of runs, including failed ones.
+    pub replicates: u64,
+    /// The version of the model.
+    pub model_version: &'a str,
+    /// Each metric's id and summary; `None` if no run has a value.
+    #[serde(serialize_with = "json::serialize_summaries")]
+    pub metrics: Vec<(&'a str, Option<&'a Summary>)>,
+    /// What each stage did, summed over all runs.
+    pub stages: &'a [StageTotals],
+    /// A sentence on the most notable stages; `None` if no run finished.
+    pub stands_out: Option<String>,
+    /// The number of runs that failed and are not counted.
+    pub runs_failed: u64,
+    /// The complete results. Not serialised.
+    #[serde(skip)]
+    pub results: &'a RunResults,
+}
+
+impl<'a> RunReport<'a> {
+    /// Reports the results that [`conduct`](crate::experiment::conduct) returned for a scenario.
+    pub fn new(scenario: &'a Scenario, results: &'a RunResults) -> Self {
+        RunReport {
+            scenario: &scenario.name,
+            seed: scenario.seed,
+            replicates: results.runs.total(),
+            model_version: MODEL_VERSION,
+            metrics: results.findings.iter().map(|finding| (finding.metric.id.as_str(), finding.summary.as_ref())).collect(),
+            stages: &results.stages,
+            stands_out: highlights(scenario, &results.stages),
+            runs_failed: results.runs.failed(),
+            results,
+        }
+    }
+}

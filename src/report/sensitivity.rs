@@ -1,0 +1,150 @@
+//! The report of `folkmoot sensitivity` for a sweep.
+
+use super::number_format::{apart, value};
+use super::{evidence::missing_values_warning, json};
+use crate::experiment::sensitivity::{Dependence, Sensitivity};
+use crate::metrics::Unit;
+use crate::plan::Way;
+use crate::stats::sensitivity::{Estimate, Measure};
+use crate::story::words::list;
+use serde::{Serialize, Serializer};
+use serde_json::{Value, json};
+
+/// The inputs that each metric of a sweep depends on, as [`sensitivity`](crate::experiment::sensitivity::sensitivity) estimates
+/// them from a result folder.
+pub struct SensitivityReport<'a>(pub &'a Sensitivity);
+
+impl Serialize for SensitivityReport<'_> {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let Sensitivity { swept, way, findings, left_out, .. } = self.0;
+        let design = match way {
+            Way::Walks(_) => "morris",
+            Way::Blocks => "saltelli",
+            Way::Given => "given",
+        };
+        let object = json!({
+            "design": design,
+            "command": swept.manifest.command,
+            "seed": json::seed(swept.manifest.seed),
+            "model_version": swept.manifest.model_label(),
+            "runs": swept.manifest.runs.total(),
+            "runs_failed": swept.manifest.runs.failed(),
+            "answers": Value::from_iter(findings.iter().map(|finding| finding_json(self.0, finding))),
+            "left_out": Value::from_iter(left_out.iter().map(|(metric, why)| json!({ "metric": metric, "why": why }))),
+        });
+        object.serialize(serializer)
+    }
+}
+
+fn finding_json(answer: &Sensitivity, finding: &Dependence) -> Value {
+    let path = |input: &usize| answer.inputs[*input].path.as_str();
+    let estimates = finding.estimates.iter().map(|Estimate { input, measure, value, interval, how, n }| {
+        let (input, measure, (low, high)) = (input.as_ref().map(path), measure.name(), interval.unzip());
+        json!({ "input": input, "measure": measure, "estimate": value, "low": low, "high": high, "method": how.name(), "n": n })
+    });
+    json!({
+        "metric": finding.metric.id,
+        "at": finding.at,
+        "text": sentence(answer, finding).trim_end(),
+        "ranking": Value::from_iter(finding.ranking.iter().map(path)),
+        "told": Value::from_iter(finding.ranking.iter().filter(|input| finding.told(**input).is_some()).map(path)),
+        "together": Value::from_iter(finding.together.iter().map(|group| Value::from_iter(group.iter().map(path)))),
+        "runs": finding.runs[1],
+        "runs_with_value": finding.runs[0],
+        "warnings": finding_warnings(answer, finding),
+        "estimates": Value::from_iter(estimates),
+    })
+}
+
+/// States in one line which inputs a metric depends on.
+pub fn sentence(answer: &Sensitivity, finding: &Dependence) -> String {
+    let significant: Vec<(usize, &Estimate)> =
+        finding.ranking.iter().filter_map(|&input| Some((input, finding.told(input)?))).collect();
+    let (n, id, at) = (answer.inputs.len(), &finding.metric.id, setting_clause(finding));
+    let Some((first, estimate)) = significant.first() else {
+        let most = finding.estimates.iter().filter(|estimate| estimate.measure.ranks()).map(|estimate| estimate.n).max();
+        return match most {
+            None if finding.runs[0] < finding.runs[1] => {
+                format!("{id}{at}: too few {} have values to estimate its sensitivity\n", answer.size.1)
+            }
+            _ => format!("{id}{at} depends significantly on none of the {n} inputs{}\n", sample_clause(answer, most)),
+        };
+    };
+    // Inputs that move together are named once.
+    let named = |place: usize| {
+        finding.fellows(significant[place].0).any(|other| significant[..place].iter().any(|(before, _)| *before == other))
+    };
+    let then: Vec<String> = (1..significant.len())
+        .filter(|&place| !named(place))
+        .take(2)
+        .map(|at| input_name(answer, finding, significant[at].0))
+        .collect();
+    let then = if then.is_empty() { String::new() } else { format!("; then on {}", then.join(" and ")) };
+    let rest = match n - significant.len() {
+        0 => String::new(),
+        1 => format!("; 1 of {n} inputs has no significant effect"),
+        silent => format!("; {silent} of {n} inputs have no significant effect"),
+    };
+    let best = effect_size(finding, estimate) + &sample_clause(answer, Some(estimate.n));
+    format!("{id}{at} depends most on {}: {best}{then}{rest}\n", input_name(answer, finding, *first))
+}
+
+/// Names the setting of the axes that are held fixed.
+fn setting_clause(finding: &Dependence) -> String {
+    if finding.at.is_empty() { String::new() } else { format!(", where {},", finding.at) }
+}
+
+/// An input, with those that move together with it.
+fn input_name(answer: &Sensitivity, finding: &Dependence, input: usize) -> String {
+    let fellows: Vec<&str> = finding.fellows(input).map(|other| answer.inputs[other].short.as_str()).collect();
+    let with = if fellows.is_empty() { String::new() } else { format!(" with {}", fellows.join(" and ")) };
+    answer.inputs[input].short.clone() + &with
+}
+
+/// How many walks, samples or points have values, where not all do.
+fn sample_clause(answer: &Sensitivity, n: Option<usize>) -> String {
+    let (all, what) = answer.size;
+    n.filter(|n| *n < all).map_or_else(String::new, |n| format!(" in {n} of {all} {what}"))
+}
+
+/// Lists the limitations of a finding.
+pub fn finding_warnings(answer: &Sensitivity, finding: &Dependence) -> Vec<String> {
+    let together = |group: &Vec<usize>| {
+        let names: Vec<String> = group.iter().map(|&input| answer.inputs[input].short.clone()).collect();
+        let mind = "their effects cannot be separated, and each one's rank correlation is that of the whole group";
+        format!("{} vary together: {mind}", list(&names))
+    };
+    let of = format!("{}{}", finding.metric.id, setting_clause(finding));
+    // A regression needs more points than inputs.
+    let least = answer.inputs.len() + 3;
+    let n = finding.estimates.iter().find(|estimate| estimate.measure == Measure::Pawn).map(|estimate| estimate.n);
+    let few = n.filter(|n| *n < least).map(|n| format!("{of} has a value at {n} points: rank correlations need {least}"));
+    let is_tested = finding.ranking.iter().all(|input| finding.of(Some(*input), Measure::Floor).is_some());
+    let untested =
+        (!is_tested).then(|| format!("with one run per point, effects on {of} cannot be distinguished from simulation noise"));
+    missing_values_warning(&of, finding.runs, "")
+        .into_iter()
+        .chain(untested)
+        .chain(few)
+        .chain(finding.together.iter().map(together))
+        .collect()
+}
+
+/// Formats the estimate that makes an input significant.
+fn effect_size(finding: &Dependence, estimate: &Estimate) -> String {
+    let unit = finding.unit();
+    match estimate.measure {
+        Measure::MuStar => format!("{}{} over its range{}", value(unit, estimate.value), apart(unit), interval(unit, estimate)),
+        Measure::TotalOrder => {
+            format!("{} % of the variance{}", value(Unit::Share, estimate.value), interval(Unit::Share, estimate))
+        }
+        Measure::Pawn => format!("{} of 1 by PAWN{}", value(Unit::Score, estimate.value), interval(Unit::Score, estimate)),
+        _ => format!("rank correlation {}{}", value(Unit::Score, estimate.value), interval(Unit::Score, estimate)),
+    }
+}
+
+/// Formats the interval of an estimate, with a space before it.
+pub fn interval(unit: Unit, estimate: &Estimate) -> String {
+    let shown = |(low, high)| format!(" ({} to {})", value(unit, low), value(unit, high));
+    estimate.interval.map_or_else(String::new, shown)
+}

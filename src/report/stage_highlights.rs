@@ -1,0 +1,172 @@
+//! Finds the stages that obstruct proposals most, and describes them in a sentence.
+
+use crate::metrics::{StageCounts, StageTotals};
+use crate::rules::route::Decider;
+use crate::rules::{Asks, Mechanism, Next, Stage};
+use crate::scenario::{Body, Scenario};
+use crate::story::words::length;
+use crate::text::{capital, exact_part};
+use crate::units::Ratio;
+use folkmoot_base::format;
+
+/// The share of a stage's proposals from which an obstacle is reported.
+const NOTABLE_SHARE: f64 = 0.2;
+
+/// The priority of a remark, lowest first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Priority {
+    Routine,
+    Idle,
+    Obstacle,
+}
+
+/// Describes the two greatest obstacles, or else the most important remark; `None` if no run finished.
+pub fn highlights(scenario: &Scenario, stages: &[StageTotals]) -> Option<String> {
+    let runs = stages.first().map(|totals| totals.runs).filter(|runs| *runs > 0)?;
+    let describe = |(stage, totals): (&Stage, &StageTotals)| {
+        let (priority, size, words) = remark(scenario, stage, totals)?;
+        let revises = [stage.on_pass, stage.on_block, stage.on_lapse].iter().any(|next| matches!(next, Next::Revise { .. }));
+        let words = match words.contains(" proposals ") {
+            true if revises => words.replace(" proposals ", " drafts ") + " (each revision of a proposal is another draft)",
+            true if matches!(&stage.mechanism, Mechanism::Jury(rule) if rule.appeals > 0) => {
+                words.replace(" proposals ", " cases ") + " (each appeal is another case)"
+            }
+            true | false => words,
+        };
+        Some((priority, size, format!("in {}, {words}", stage_name(scenario, totals))))
+    };
+    let mut remarks: Vec<_> = stages_with_totals(scenario, stages).filter_map(describe).collect();
+    remarks.sort_by_key(|(priority, size, _)| std::cmp::Reverse((*priority, *size)));
+    remarks.truncate(if remarks.get(1).is_some_and(|second| second.0 == Priority::Obstacle) { 2 } else { 1 });
+    let sentences: Vec<String> = remarks.into_iter().map(|(.., words)| words).collect();
+    Some(match runs {
+        _ if sentences.is_empty() => "No stage stands out.".to_owned(),
+        1 => format!("{}.", capital(&sentences.join("; "))),
+        _ => format!("Across all {runs} runs: {}.", sentences.join("; ")),
+    })
+}
+
+pub fn stage_name(scenario: &Scenario, totals: &StageTotals) -> String {
+    let kind = if scenario.kinds.len() > 1 { format!(" of {} decisions", scenario.called(&totals.kind)) } else { String::new() };
+    format!("the {} stage{kind}", scenario.called(&totals.stage))
+}
+
+/// What is done with a proposal, after `is` or `were`.
+pub fn describe_next(scenario: &Scenario, totals: &StageTotals, next: Next) -> String {
+    match next {
+        Next::Reject => "rejected".to_owned(),
+        Next::Continue => "sent on without approval".to_owned(),
+        Next::Revise { .. } => "sent back for revision, or eventually withdrawn".to_owned(),
+        Next::Escalate(id) => {
+            let kind = scenario.kinds.iter().find(|kind| kind.name == totals.kind).expect("totals are of this scenario");
+            format!("referred to the {} stage", scenario.called(&kind.route[id.idx()].name))
+        }
+    }
+}
+
+pub fn stages_with_totals<'a>(
+    scenario: &'a Scenario,
+    stages: &'a [StageTotals],
+) -> impl Iterator<Item = (&'a Stage, &'a StageTotals)> {
+    scenario.kinds.iter().flat_map(|kind| &kind.route).zip(stages)
+}
+
+/// Returns the remark on a stage, with the number of proposals that it concerns.
+fn remark(scenario: &Scenario, stage: &Stage, totals: &StageTotals) -> Option<(Priority, u64, String)> {
+    let counts = &totals.counts;
+    if let Some((size, words)) = obstacle(scenario, stage, totals) {
+        return Some((Priority::Obstacle, size, words));
+    }
+    let [harmful, good] = harmful_and_good_ended(counts);
+    if counts.came_in == 0 {
+        Some((Priority::Routine, 0, "no proposal ever arrived".to_owned()))
+    } else if stage.mechanism.asks() == Asks::Nothing || harmful == 0 {
+        None
+    } else if counts.passed == counts.ended() {
+        let words = format!("nothing was ever stopped, though {} proposals did harm", part_of(harmful, counts.passed));
+        Some((Priority::Idle, harmful, words))
+    } else {
+        let words = format!(
+            "{} harmful proposals passed, and {} good ones",
+            part_of(counts.passed_harmful, harmful),
+            part_of(counts.passed_good, good)
+        );
+        Some((Priority::Routine, harmful, words))
+    }
+}
+
+/// Returns the cause that stopped most proposals and their number, if their share is notable.
+fn obstacle(scenario: &Scenario, stage: &Stage, totals: &StageTotals) -> Option<(u64, String)> {
+    let counts = &totals.counts;
+    let StageCounts { came_in, passed, lapsed, open, queued, missed_quorum, missed_majority, expired, stopped_good, .. } =
+        *counts;
+    let (rule, ended, [_, good]) = (&stage.mechanism, counts.ended(), harmful_and_good_ended(counts));
+    let quorum = describe_quorum(rule.shares().iter().find(|(key, ..)| *key == "quorum").map(|(_, share, _)| *share));
+    let by_quorum = match missed_quorum == ended {
+        true => format!("{quorum} let {} pass", part_of(0, ended)),
+        false => format!("{} proposals missed {quorum}, and {} passed", part_of(missed_quorum, ended), count_or_none(passed)),
+    };
+    let is_notable = |part: u64, whole: u64| part > 0 && part as f64 >= NOTABLE_SHARE * whole as f64;
+    let of_meetings = describe_quorum(deciding_body(scenario, stage).and_then(|body| body.meets.as_ref()?.quorum));
+    let meetings = format!("{} meetings missed {of_meetings}", part_of(counts.meetings_inquorate, counts.meetings));
+    let is_inquorate = is_notable(counts.meetings_inquorate, counts.meetings);
+    let why = if is_inquorate { format!("{meetings}, and ") } else { String::new() };
+    let patience = stage.lapses_after.map_or_else(String::new, |time| length(scenario.clock, time));
+    let (others, sent) = (lapsed - missed_quorum - expired, came_in + queued);
+    let causes = [
+        (
+            stopped_good,
+            good,
+            format!("{} good proposals were {}", part_of(stopped_good, good), describe_next(scenario, totals, stage.on_block)),
+        ),
+        (missed_quorum, ended, by_quorum),
+        (expired, ended, format!("{why}{} proposals lapsed undecided after {patience}", part_of(expired, ended))),
+        (others, ended, format!("{} proposals lapsed, as they do when {}", part_of(others, ended), rule.lapses_as())),
+        (open, came_in, format!("{why}{} proposals were still undecided at the end", part_of(open, came_in))),
+        (queued, sent, format!("{} proposals were still waiting for their turn at the end", part_of(queued, sent))),
+        (
+            missed_majority,
+            ended,
+            format!("{} proposals had more for than against, but not the required majority", part_of(missed_majority, ended)),
+        ),
+    ];
+    // That good proposals were stopped names no cause: it gives way where the majority is one.
+    let causes = causes.into_iter().skip(usize::from(is_notable(missed_majority, ended)));
+    let most = causes.filter(|(part, whole, _)| is_notable(*part, *whole)).max_by_key(|(part, ..)| *part);
+    most.map(|(part, _, words)| (part, words)).or(is_inquorate.then_some((counts.meetings_inquorate, meetings)))
+}
+
+/// Harmful and good proposals on which the stage has ended.
+pub fn harmful_and_good_ended(n: &StageCounts) -> [u64; 2] {
+    [n.passed_harmful + n.stopped_harmful + n.lapsed_harmful, n.passed_good + n.stopped_good + n.lapsed_good]
+}
+
+/// Who decides, where that is always the same body.
+pub fn deciding_body<'s>(scenario: &'s Scenario, stage: &Stage) -> Option<&'s Body> {
+    match stage.decider {
+        Decider::Body(body) => Some(&scenario.bodies[body.idx()]),
+        Decider::OwnCell | Decider::Nobody => None,
+    }
+}
+
+fn describe_quorum(share: Option<Ratio>) -> String {
+    match share {
+        None => "the quorum".to_owned(),
+        Some(share) if share.den == 3 || share.strictly_above().is_some() => format!("the quorum of {}", exact_part(share)),
+        Some(share) => format!("the quorum of {}", share.to_string().replace('%', " %")),
+    }
+}
+
+fn count_or_none(n: u64) -> String {
+    if n == 0 { "none".to_owned() } else { format::count(n) }
+}
+
+/// `none of 78`, `5 of 78`, `all 78`.
+fn part_of(part: u64, whole: u64) -> String {
+    match whole {
+        0 => "no".to_owned(),
+        2 if part == whole => "both".to_owned(),
+        3.. if part == whole => format!("all {}", count_or_none(whole)),
+        _ => format!("{} of {}", count_or_none(part), count_or_none(whole)),
+    }
+}
