@@ -42,7 +42,7 @@ pub fn highlights(scenario: &Scenario, stages: &[StageTotals]) -> Option<String>
     Some(match runs {
         _ if sentences.is_empty() => "No stage stands out.".to_owned(),
         1 => format!("{}.", capital(&sentences.join("; "))),
-        _ => format!("Across all {runs} runs: {}.", sentences.join("; ")),
+        _ => format!("Across all {} runs: {}.", format::count(runs), sentences.join("; ")),
     })
 }
 

@@ -29,7 +29,7 @@ fn finding(report: &DiscoveryReport) -> String {
         return format!(
             "{condition} in {everywhere} of {} runs. No box was found: no region of the inputs has significantly \
                  more cases.",
-            report.all.runs
+            format::count(report.all.runs)
         );
     };
     let words = report.describe(&found.bounds, short_name);
@@ -39,7 +39,7 @@ fn finding(report: &DiscoveryReport) -> String {
         "{condition} in {} of runs with {words}{held}, against {everywhere} of all {} runs; this box covers {} of \
              the cases.",
         percent(Some(found.step.density)),
-        report.all.runs,
+        format::count(report.all.runs),
         percent(Some(found.step.coverage)),
     )
 }
@@ -47,13 +47,13 @@ fn finding(report: &DiscoveryReport) -> String {
 fn describe_search(report: &DiscoveryReport) -> String {
     let cases = &report.searched.cases;
     let names: Vec<&str> = report.searched.axes.iter().map(|&axis| report.tables.axes[axis].short.as_str()).collect();
-    let mut text = format!("{}: {} points over {}", report.tables.about.name, cases.len(), names.join(", "));
+    let mut text = format!("{}: {} points over {}", report.tables.about.name, format::count(cases.len()), names.join(", "));
     text += &match report.n_held_out {
         0 => ", all of them searched: a hold-out set was not requested, or there are too few points for one.".to_owned(),
         back => format!("; {back} were held out, the others searched."),
     };
     if report.searched.absent > 0 {
-        text += &format!(" {} runs have no value and are left out.", report.searched.absent);
+        text += &format!(" {} runs have no value and are left out.", format::count(report.searched.absent));
     }
     text
 }
@@ -68,9 +68,10 @@ fn box_section(report: &DiscoveryReport, at: usize, found: &FinalBox) -> String 
         let interval = interval.map(|interval| format!(", {:.0} to {:.0}", 100.0 * interval.low, 100.0 * interval.high));
         format!("held out: {}{}", percent(held.inside.density()), interval.unwrap_or_default())
     });
+    let runs = format::count(step.tally.runs);
     let coverage = held.map_or_else(String::new, |held| format!("held out: {}", percent(held.coverage())));
     let rows = [
-        ("  density", percent(Some(step.density)), format!("of the {} runs inside are cases", step.tally.runs), density),
+        ("  density", percent(Some(step.density)), format!("of the {runs} runs inside are cases"), density),
         ("  coverage", percent(Some(step.coverage)), format!("of all cases are inside{after}"), coverage),
         ("  mass", percent(Some(step.mass)), "of all runs are inside".to_owned(), String::new()),
         ("  search", format::p_value(found.p), format!("p value of the box, from {SEARCHES} permutations"), String::new()),
@@ -105,7 +106,7 @@ fn branches(report: &DiscoveryReport, node: &Node, indent: &str, text: &mut Stri
     let axis = report.axis(parting.input);
     for (limit, way) in parting.limits.iter().zip(&parting.ways) {
         let words = inputs::limit(axis, limit, short_name);
-        *text += &format!("{indent}{words}: {} of {} runs\n", percent(way.tally.density()), way.tally.runs);
+        *text += &format!("{indent}{words}: {} of {} runs\n", percent(way.tally.density()), format::count(way.tally.runs));
         branches(report, way, &format!("{indent}    "), text);
     }
 }

@@ -6,6 +6,7 @@ use crate::metrics::Unit;
 use crate::plan::Way;
 use crate::report::sensitivity::{finding_warnings, interval, sentence};
 use crate::stats::sensitivity::Measure;
+use folkmoot_base::format;
 
 /// Inputs that are listed of each outcome.
 const LISTED: usize = 30;
@@ -39,6 +40,7 @@ pub fn describe_method(answer: &Sensitivity) -> String {
     };
     let (size, what) = answer.size;
     let settings = if settings > 1 { format!(", under each of {settings} settings") } else { String::new() };
+    let (size, runs) = (format::count(size), format::count(runs));
     format!("{method}: {size} {what} {of} {k} inputs{settings}; {runs} runs in all, seed {}.", answer.swept.manifest.seed)
 }
 

@@ -5,6 +5,7 @@ use crate::cli::number_format::aligned;
 use crate::experiment::sweep::{ENOUGH, Probe};
 use crate::plan::Plan;
 use crate::scenario::in_bytes;
+use folkmoot_base::format;
 
 /// Points that are listed.
 const LISTED: usize = 20;
@@ -18,9 +19,10 @@ pub fn render(plan: &Plan, threads: usize, probe: &Probe) -> String {
     if plan.points.len() > LISTED {
         text += &format!("and {} more\n", plan.points.len() - LISTED);
     }
-    let (points, most) = (plan.points.len(), plan.replicates.most());
+    let [points, most, runs] =
+        [format::count(plan.points.len()), format::count(plan.replicates.most()), format::count(probe.runs)];
     let at_most = if plan.is_adaptive() { "at most " } else { "" };
-    text += &format!("\n{}: {points} points, {at_most}{most} replicates each, {at_most}{} runs\n", settings(plan), probe.runs);
+    text += &format!("\n{}: {points} points, {at_most}{most} replicates each, {at_most}{runs} runs\n", settings(plan));
     if plan.n_too_large() > 0 {
         text += &format!(
             "{} of the points exceed the size limit of a run: their rows will have the status `too_large`\n",

@@ -10,6 +10,7 @@ use crate::plan::{Plan, Point};
 use crate::report::evidence::{Evidence, is_testable, lines};
 use crate::stats::Sight;
 use crate::tables::Measure;
+use folkmoot_base::format;
 use std::collections::BTreeSet;
 
 /// Renders the requested analyses, or else a finding per metric; then the design, and the table unless an analysis has its own.
@@ -62,7 +63,7 @@ fn describe_runs(plan: &Plan, swept: &SweepSummary, finished: &SweepResults) -> 
     let mut text = format!("{}: {}\n", plan.name, plan.question);
     let (runs, seed) = (finished.runs.total(), plan.base.seed);
     let days = plan.base.clock.days(plan.base.horizon);
-    text += &format!("{}, {runs} runs of {days} days, seed {seed}.", settings(plan));
+    text += &format!("{}, {} runs of {days} days, seed {seed}.", settings(plan), format::count(runs));
     if swept.sights.iter().flatten().any(|sight| sight.summary.is_some_and(|summary| summary.interval.is_some())) {
         text += &format!(" In brackets: 95 % intervals of the mean over {}.", swept.settings.over.word());
     }
