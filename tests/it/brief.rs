@@ -105,7 +105,7 @@ fn the_page_asks_nobody_and_runs_nothing() {
     let folder = tempfile::tempdir().expect("there is room");
     let with = "<script>alert(1)</script>:bodies.core.meets.every=\"14 days\"";
     let (_, page) = written(folder.path(), &[PARTNERSHIP, "--quick", "--trials", "20", "--with", with]);
-    assert!(page.contains("&lt;script&gt;alert(1)&lt;/script&gt;"), "the name stands there as it was typed");
+    assert!(page.contains("&#60;script&#62;alert(1)&#60;/script&#62;"), "the name stands there as it was typed");
     assert!(!page.contains("<script") && !page.contains("http") && page.len() < 1_000_000);
     let again = tempfile::tempdir().expect("there is room");
     let (_, one) = written(again.path(), &[PARTNERSHIP, "--quick", "--trials", "20", "--with", with, "--threads", "1"]);

@@ -14,7 +14,7 @@ use std::path::{Path, PathBuf};
 /// The files that are printed.
 pub const PRINTS: [&str; 2] = ["brief.pdf", "brief.png"];
 
-/// URL fragments for ever smaller type, see `style.css`. With the last one the page flows over as many sheets as it needs.
+/// URL fragments that select ever smaller type in the style sheet. With the last one the page flows over as many sheets as it needs.
 const DENSITIES: [&str; 4] = ["", "#dense", "#denser", "#flowing"];
 
 /// A sheet of A4 on a screen, in pixels.

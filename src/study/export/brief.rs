@@ -1,22 +1,23 @@
 //! Renders the brief for funders as self-contained HTML, without scripts or network requests.
 //!
 //! The browser lays it out, so one file serves print, phones and screen readers. Numbers and sentences arrive finished; this
-//! module only presents them.
+//! module only presents them, through the templates in `templates/brief`.
 
-mod parts;
-
+use askama::Template;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
-use parts::{asked, data, power, rules, safe, slide, table, way};
+use folkmoot_base::text::{count, visible_lines};
+use serde::Serialize;
 
-const STYLE: &str = include_str!("style.css");
+/// The embedded fonts, by weight.
 const FONTS: [(u32, &[u8]); 2] =
-    [(400, include_bytes!("../plot/font/OpenSans-Regular.ttf")), (700, include_bytes!("../plot/font/OpenSans-Bold.ttf"))];
+    [(400, include_bytes!("plot/font/OpenSans-Regular.ttf")), (700, include_bytes!("plot/font/OpenSans-Bold.ttf"))];
 
 /// Rule sets that a page has room for.
 pub const MOST_SETS: usize = 5;
 
 /// A plain table for those who check the page.
+#[derive(Serialize)]
 pub struct Appendix {
     /// What it says.
     pub title: String,
@@ -27,6 +28,7 @@ pub struct Appendix {
 }
 
 /// The whole page.
+#[derive(Serialize)]
 pub struct Handout {
     /// The finding, which is the title.
     pub finding: String,
@@ -63,6 +65,7 @@ pub struct Handout {
 }
 
 /// A rule set.
+#[derive(Serialize)]
 pub struct Set {
     /// What people call it.
     pub name: String,
@@ -73,6 +76,7 @@ pub struct Set {
 }
 
 /// What is compared, in one row.
+#[derive(Serialize)]
 pub struct Aspect {
     /// What it is.
     pub label: String,
@@ -85,6 +89,7 @@ pub struct Aspect {
 }
 
 /// One of them.
+#[derive(Serialize)]
 pub struct Cell {
     /// The number as people read it.
     pub text: String,
@@ -97,7 +102,8 @@ pub struct Cell {
 }
 
 /// How a number stands beside the best of its row.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
 pub enum Tick {
     /// The best, or surely too close to it to matter.
     Best,
@@ -108,6 +114,7 @@ pub enum Tick {
 }
 
 /// One request, and how it ends.
+#[derive(Serialize)]
 pub struct Episode {
     /// What is asked for, in a sentence.
     pub told: String,
@@ -116,6 +123,7 @@ pub struct Episode {
 }
 
 /// A question on which the choice hangs.
+#[derive(Serialize)]
 pub struct Doubt {
     /// The question.
     pub ask: String,
@@ -124,6 +132,7 @@ pub struct Doubt {
 }
 
 /// What would be so, and what to choose then.
+#[derive(Serialize)]
 pub struct Alternative {
     /// In words.
     pub words: String,
@@ -136,6 +145,7 @@ pub struct Alternative {
 }
 
 /// Shares by group, 0 to 1.
+#[derive(Serialize)]
 pub struct Power {
     /// What is seen, as a title.
     pub finding: String,
@@ -147,54 +157,46 @@ pub struct Power {
     pub note: String,
 }
 
-/// The page as HTML.
-pub fn html(page: &Handout) -> String {
-    let fonts: String = FONTS
-        .map(|(weight, font)| {
-            format!(
-                "@font-face {{ font-family: \"Folkmoot\"; font-weight: {weight}; src: url(data:font/ttf;base64,{}) format(\"truetype\") }}\n",
-                STANDARD.encode(font)
-            )
-        })
-        .concat();
-    let lead = lead(page);
-    let mut body = format!(
-        "{lead}<section>\n{}{}<p class=\"small\">{}</p>\n</section>\n",
-        rules(page),
-        table(page, &page.lines.iter().collect::<Vec<&Aspect>>()),
-        safe(&page.legend)
-    );
-    body += &page.attempt.as_ref().map_or_else(String::new, |attempt| way(page, attempt));
-    let questions: String = page.questions.iter().map(|question| asked(page, question)).collect();
-    body += &format!("<section>\n<h2>How sure is this?</h2>\n<p>{}</p>\n{questions}</section>\n", safe(&page.sure));
-    let parts = [("For you to decide", &page.decide), ("A small change that helps", &page.change)];
-    let parts: Vec<String> = parts
-        .into_iter()
-        .filter(|(_, text)| !text.is_empty())
-        .map(|(title, text)| format!("<div><h2>{title}</h2><p>{}</p></div>", safe(text)))
-        .collect();
-    if !parts.is_empty() {
-        body += &format!("<section class=\"two\">{}</section>\n", parts.concat());
-    }
-    // Browsers break lines behind hyphens, of which a command has many.
-    let again: Vec<String> = page.again.split(' ').map(|word| format!("<span>{}</span>", safe(word))).collect();
-    let below = if page.power.is_some() { " Below or overleaf: who holds power." } else { "" };
-    let footer = format!("{}{below} {} <a href=\"#slide\">As a slide</a>", safe(&page.note), again.join(" "));
-    body += &format!("<footer class=\"small\">{footer}</footer>\n");
-    body += &page.power.as_ref().map_or_else(String::new, |power| self::power(page, power));
-    body += &data(&page.tables);
-    format!(
-        "<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n<meta name=\"viewport\" content=\"width=device-width, \
-         initial-scale=1\">\n<title>{}</title>\n<style>\n{fonts}{STYLE}</style>\n</head>\n<body>\n<i id=\"dense\"></i><i id=\"denser\"></i><i id=\"flowing\"></i>\n<main>\n{body}</main>\n{}</body>\n</html>\n",
-        safe(&page.finding),
-        slide(page, &lead)
-    )
+/// The most rule sets whose rules fit above their columns.
+const MAX_WIDE_COLUMNS: usize = 3;
+
+/// The most rows that fit on the slide.
+const MAX_SLIDE_ROWS: usize = 3;
+
+#[derive(Template)]
+#[template(path = "brief/page.html")]
+struct PageTemplate<'a> {
+    page: &'a Handout,
+    /// The number of rule sets as a word.
+    set_count: String,
+    /// Whether the rules are listed above the table instead of in its header.
+    has_narrow_columns: bool,
+    /// The row that the finding is about, then the rows in which the rule sets differ.
+    slide_rows: Vec<&'a Aspect>,
 }
 
-/// Finding, price and condition.
-fn lead(page: &Handout) -> String {
-    let condition = if page.condition.is_empty() { String::new() } else { format!(" <b>{}</b>", safe(&page.condition)) };
-    format!("<h1>{}</h1>\n<p class=\"lead\">{}{condition}</p>\n", safe(&page.finding), safe(&page.price))
+/// Makes control characters visible and the spaces within numbers non-breaking. The template escapes the result.
+fn typeset(text: &str) -> String {
+    folkmoot_base::format::words(&visible_lines(text))
+        .iter()
+        .map(|word| word.replace(' ', "\u{a0}"))
+        .collect::<Vec<_>>()
+        .join(" ")
+}
+
+/// Groups adjacent answers that have the same best rule set.
+fn group_by_choice(answers: &[Alternative]) -> impl Iterator<Item = &[Alternative]> {
+    answers.chunk_by(|a, b| a.best == b.best)
+}
+
+/// Renders the page as HTML. All text is escaped, and control characters are made visible.
+pub fn html(page: &Handout) -> String {
+    let differs = |row: &Aspect| row.cells.iter().any(|cell| cell.tick != Tick::Best);
+    let mut slide_rows: Vec<&Aspect> = page.lines.iter().filter(|row| row.leads || differs(row)).collect();
+    slide_rows.sort_by_key(|row| !row.leads);
+    slide_rows.truncate(MAX_SLIDE_ROWS);
+    let sets = page.sets.len();
+    PageTemplate { page, set_count: count(sets as u32), has_narrow_columns: sets > MAX_WIDE_COLUMNS, slide_rows }.to_string()
 }
 
 #[cfg(test)]
