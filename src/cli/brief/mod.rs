@@ -1,15 +1,15 @@
 //! `folkmoot brief`: one page on which funders decide between rule sets.
 
+mod appendix;
 mod browser;
 mod comparison_table;
 mod finding;
 mod numbers;
+mod page;
 mod power;
 mod print;
-mod researchers;
 mod rule_sets;
 mod sensitivity;
-mod words;
 
 use super::command_line::Line;
 use super::number_format::aligned;
@@ -21,10 +21,10 @@ use super::{Failure, Output, messages, result_folders};
 use crate::experiment::brief::{Brief, BriefRequest, brief};
 use crate::export::brief::{MOST_SETS, html};
 use crate::folder::{csv_table, refuse_results, withdraw};
+use page::quoted;
 use std::num::NonZeroUsize;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
-use words::quoted;
 
 const EXAMPLES: &str = "\
 Examples:
@@ -134,10 +134,10 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
         researchers: args.readers.is_some(),
         again: line(args, trials, variants[0].scenario.seed),
     };
-    let page = words::page(&report);
+    let page = page::page(&report);
     // An empty file removes the table of an earlier page.
-    let data = if report.researchers { researchers::data(&report) } else { Vec::new() };
-    let output = Output::in_words(words::briefly(&page)).file("brief.html", html(&page).into_bytes()).file("trials.csv", data);
+    let data = if report.researchers { appendix::data(&report) } else { Vec::new() };
+    let output = Output::in_words(page::briefly(&page)).file("brief.html", html(&page).into_bytes()).file("trials.csv", data);
     let file = args.out.join("brief.html");
     result_folders::say_aside(&withdraw(&args.out, &print::PRINTS)?);
     output.deliver(&args.out, &file)?;
@@ -171,7 +171,7 @@ pub fn assumptions(
 ) -> Result<ExitCode, Failure> {
     let brief = lived(variants, trials, SCREENED, threads)?;
     let names: Vec<String> = variants.iter().map(Variant::title).collect();
-    let rows = researchers::assumptions(&names, &brief.asked);
+    let rows = appendix::assumptions(&names, &brief.asked);
     let output = Output::in_words(sensitivity::turned(&names, &brief) + &aligned(&rows));
     let Some(folder) = out else { return output.print() };
     output.file("assumptions.csv", csv_table(rows)).deliver(folder, folder)

@@ -1,7 +1,7 @@
 //! Describes the brief's rule sets and what they share.
 
 use super::numbers::money;
-use super::words::quoted;
+use super::page::quoted;
 use crate::export::brief::Set;
 use crate::scenario::{Body, Scenario, Source};
 use crate::story::{admission, members, rules, words};

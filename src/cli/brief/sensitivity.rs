@@ -3,7 +3,7 @@
 use super::Report;
 use super::finding::{HALF_A_DAY, Verdict, more_of_hundred, more_taken};
 use super::numbers::{money, of_hundred, span, time};
-use super::words::{DRAWN, quoted};
+use super::page::{DRAWN, quoted};
 use crate::cli::number_format::once;
 use crate::experiment::brief::{Asker, Brief, Inquiry, Means, Reply, Row, Switch, Trials};
 use crate::export::brief::{Alternative, Doubt};

@@ -6,7 +6,7 @@ use super::numbers::{money, of_hundred, span, time};
 use super::power::power;
 use super::rule_sets::side_by_side;
 use super::sensitivity::{condition, decide, drawn, question, supposing_least, sure};
-use super::{Report, researchers};
+use super::{Report, appendix};
 use crate::experiment::brief::Remedy;
 use crate::export::brief::{Episode, Handout};
 use crate::scenario::Scenario;
@@ -51,7 +51,7 @@ pub fn page(report: &Report) -> Handout {
         decide: decide(report),
         change: brief.change.as_ref().map_or_else(|| unchanged(report), |change| self::change(change, report)),
         power: power(report),
-        tables: if *researchers { researchers::tables(report) } else { Vec::new() },
+        tables: if *researchers { appendix::tables(report) } else { Vec::new() },
         note: "A simulation: it compares rules and does not forecast. The best choice is what lasts, then what keeps the money, leaves nothing undecided or unpaid, pays \
                good requests, stops bad ideas, is fast. Too little to count: 10 of 100 organisations, 1 % of the money, 5 of 100 requests (15 undecided or unpaid), a day."
             .to_owned(),
