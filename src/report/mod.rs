@@ -2,6 +2,7 @@
 //!
 //! A report serialises to the command's `--json` output. This module parses no arguments and prints nothing; [`crate::cli`] does both.
 
+pub mod brief;
 pub(crate) mod command_line;
 mod compare;
 pub(crate) mod discovery;

@@ -4,8 +4,7 @@ use crate::cli::Failure;
 use crate::cli::signals::STOP;
 use crate::runs::Stopwatch;
 use std::ffi::OsString;
-use std::fmt;
-use std::io::{self, ErrorKind};
+use std::io;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, ExitStatus, Stdio};
 use std::sync::atomic::Ordering;
@@ -33,36 +32,23 @@ pub struct Browsers {
 }
 
 /// Why a call of a browser gave no file.
+#[derive(Debug, thiserror::Error)]
 pub enum Fault {
     /// It could not be started.
+    #[error("could not be started: {0}")]
     NotStarted(io::Error),
     /// It ended with an error.
+    #[error("failed ({0})")]
     Failed(ExitStatus),
     /// It was killed after this time.
+    #[error("did not finish within {} s ({TIMEOUT} sets the limit)", .0.as_secs_f64())]
     TimedOut(Duration),
     /// It ended without an error and without writing the file.
+    #[error("wrote no file")]
     NoOutput,
     /// The user stopped Folkmoot.
+    #[error("was interrupted")]
     Interrupted,
-}
-
-impl Fault {
-    /// Returns whether the browser is not installed.
-    pub fn is_absence(&self) -> bool {
-        matches!(self, Fault::NotStarted(error) if error.kind() == ErrorKind::NotFound)
-    }
-}
-
-impl fmt::Display for Fault {
-    fn fmt(&self, out: &mut fmt::Formatter) -> fmt::Result {
-        match self {
-            Fault::NotStarted(error) => write!(out, "could not be started: {error}"),
-            Fault::Failed(status) => write!(out, "failed ({status})"),
-            Fault::TimedOut(limit) => write!(out, "did not finish within {} s ({TIMEOUT} sets the limit)", limit.as_secs_f64()),
-            Fault::NoOutput => write!(out, "wrote no file"),
-            Fault::Interrupted => write!(out, "was interrupted"),
-        }
-    }
 }
 
 impl Browsers {

@@ -1,15 +1,7 @@
 //! `folkmoot brief`: one page on which funders decide between rule sets.
 
-mod appendix;
 mod browser;
-mod comparison_table;
-mod finding;
-mod numbers;
-mod page;
-mod power;
 mod print;
-mod rule_sets;
-mod sensitivity;
 
 use super::command_line::Line;
 use super::number_format::aligned;
@@ -18,10 +10,11 @@ use super::run_options::{self, STOP};
 use super::scenario::{self, Edit};
 use super::variant::{self, Files, Variant};
 use super::{Failure, Output, messages, result_folders};
-use crate::experiment::brief::{Brief, BriefRequest, brief};
-use crate::export::brief::{MOST_SETS, html};
+use crate::error::Error;
+use crate::experiment::brief::{BriefRequest, brief};
+use crate::export::brief::html;
 use crate::folder::{csv_table, refuse_results, withdraw};
-use page::quoted;
+use crate::report::brief::{AssumptionsReport, BriefReport, PageOptions};
 use std::num::NonZeroUsize;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -87,32 +80,8 @@ enum Readers {
     Researchers,
 }
 
-/// Trials with one assumption moved.
-const SCREENED: u64 = 50;
-
-/// Everything that the page tells.
-struct Report<'a> {
-    variants: &'a [Variant],
-    names: Vec<String>,
-    brief: Brief,
-    /// By rule set, what sets it apart from the first where no rule says so in a sentence.
-    changes: Vec<String>,
-    quick: bool,
-    researchers: bool,
-    again: String,
-}
-
-impl Report<'_> {
-    /// What a rule set is called in a sentence.
-    fn name(&self, set: usize) -> String {
-        quoted(&self.names[set])
-    }
-
-    /// The sign of the money.
-    fn currency(&self) -> &str {
-        &self.variants[0].scenario.currency
-    }
-}
+/// Runs per rule set with which each varied assumption is first screened.
+const SCREENING_RUNS: u64 = 50;
 
 /// Writes the page.
 ///
@@ -120,46 +89,51 @@ impl Report<'_> {
 /// What is wrong with the request, a scenario, the folder or the machine.
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let variants = variant::all(&args.files, &args.sets, args.seed)?;
-    let names = names(&variants)?;
     let browsers = browser::Browsers::from_environment()?;
     refuse_results(&args.out)?;
     let trials = args.trials.unwrap_or(if args.quick { 200 } else { 1000 });
-    let brief = lived(&variants, trials, if args.quick { 0 } else { SCREENED }, args.threads)?;
-    let report = Report {
-        variants: &variants,
-        names,
-        brief,
+    let options = PageOptions {
+        names: variants.iter().map(Variant::title).collect(),
         changes: variants.iter().map(|variant| variant.changed(&variants[0])).collect(),
-        quick: args.quick,
-        researchers: args.readers.is_some(),
-        again: line(args, trials, variants[0].scenario.seed),
+        for_researchers: args.readers.is_some(),
+        command: reproducing_command(args, trials, variants[0].scenario.seed),
     };
-    let page = page::page(&report);
+    let compute =
+        |request: &BriefRequest, progress: &mut dyn FnMut(usize)| BriefReport::compute(request, &options, &STOP, progress);
+    let report = simulate(&variants, trials, if args.quick { 0 } else { SCREENING_RUNS }, args.threads, compute)?;
+    let page = &report.page;
+    let summary = format!("{}\n{}", page.finding, format!("{} {}", page.price, page.condition).trim());
+    let output = Output::in_words(format!("{}\n", summary.trim_end())).file("brief.html", html(page).into_bytes());
     // An empty file removes the table of an earlier page.
-    let data = if report.researchers { appendix::data(&report) } else { Vec::new() };
-    let output = Output::in_words(page::briefly(&page)).file("brief.html", html(&page).into_bytes()).file("trials.csv", data);
+    let output = output.file("trials.csv", if options.for_researchers { report.trials_csv() } else { Vec::new() });
     let file = args.out.join("brief.html");
     result_folders::say_aside(&withdraw(&args.out, &print::PRINTS)?);
     output.deliver(&args.out, &file)?;
     // Tables for researchers take as many sheets as they need.
-    print::print(&browsers, &file, if report.researchers { usize::MAX } else { 1 + usize::from(page.power.is_some()) })?;
-    if report.quick {
+    print::print(&browsers, &file, if options.for_researchers { usize::MAX } else { 1 + usize::from(page.power.is_some()) })?;
+    if args.quick {
         messages::say("omit --quick to see which assumptions would change the recommendation");
     }
     Ok(ExitCode::SUCCESS)
 }
 
-/// Lives all rule sets, with every assumption moved in so many trials.
-fn lived(variants: &[Variant], trials: u64, screened: u64, threads: Option<NonZeroUsize>) -> Result<Brief, Failure> {
+/// Calls `compute` with a request for the variants and with a progress bar.
+fn simulate<T>(
+    variants: &[Variant],
+    trials: u64,
+    screened: u64,
+    threads: Option<NonZeroUsize>,
+    compute: impl FnOnce(&BriefRequest, &mut dyn FnMut(usize)) -> Result<Option<T>, Error>,
+) -> Result<T, Failure> {
     let scenarios: Vec<_> = variants.iter().map(|variant| variant.scenario.clone()).collect();
     let numbers = variants.iter().map(Variant::numbers).collect::<Result<Vec<_>, _>>()?;
     let (screened, threads) = (screened.min(trials), run_options::threads(threads));
     let request = BriefRequest { scenarios: &scenarios, numbers: &numbers, trials, screened, threads };
     run_options::begin();
-    over_versions(|seen| brief(&request, &STOP, seen))?.ok_or_else(run_options::gone)
+    over_versions(|progress| compute(&request, progress))?.ok_or_else(run_options::gone)
 }
 
-/// Every assumption that rule sets rest on, halved and doubled for all of them, with the best choice then: `compare --assumptions`.
+/// Runs `compare --assumptions`: prints the best rule set when each assumption is halved and doubled.
 ///
 /// # Errors
 /// What is wrong with a scenario, the folder or the machine.
@@ -169,39 +143,17 @@ pub fn assumptions(
     threads: Option<NonZeroUsize>,
     out: Option<&Path>,
 ) -> Result<ExitCode, Failure> {
-    let brief = lived(variants, trials, SCREENED, threads)?;
     let names: Vec<String> = variants.iter().map(Variant::title).collect();
-    let rows = appendix::assumptions(&names, &brief.asked);
-    let output = Output::in_words(sensitivity::turned(&names, &brief) + &aligned(&rows));
+    let report = simulate(variants, trials, SCREENING_RUNS, threads, |request, progress| {
+        Ok(brief(request, &STOP, progress)?.map(|results| AssumptionsReport::new(request, &names, &results)))
+    })?;
+    let output = Output::in_words(format!("{}\n\n{}", report.summary, aligned(&report.table)));
     let Some(folder) = out else { return output.print() };
-    output.file("assumptions.csv", csv_table(rows)).deliver(folder, folder)
+    output.file("assumptions.csv", csv_table(report.table)).deliver(folder, folder)
 }
 
-/// Letters that a name has room for.
-const LONGEST: usize = 36;
-
-fn names(variants: &[Variant]) -> Result<Vec<String>, Failure> {
-    if variants.len() > MOST_SETS {
-        let found = format!("{} rule sets", variants.len());
-        return Err(Failure::wrong("the command line", &found, "two to five", "`folkmoot compare` accepts any number"));
-    }
-    let names: Vec<String> = variants.iter().map(Variant::title).collect();
-    for (at, name) in names.iter().enumerate() {
-        if name.chars().count() > LONGEST {
-            let expected = format!("a name of at most {LONGEST} characters");
-            let hint = "set a shorter name with `title = \"...\"` in the scenario";
-            return Err(Failure::wrong("the page", &format!("`{name}`"), &expected, hint));
-        }
-        if names[..at].contains(name) {
-            let hint = "rename one rule set with `title = \"...\"` in its scenario";
-            return Err(Failure::wrong("the page", &format!("`{name}` twice"), "distinct names", hint));
-        }
-    }
-    Ok(names)
-}
-
-/// The line that writes the same page; of a file with a full path, its name is enough on a page for others.
-fn line(args: &Args, trials: u64, seed: u64) -> String {
+/// Returns the command that reproduces the page. Absolute paths are reduced to file names, because the page is for other people.
+fn reproducing_command(args: &Args, trials: u64, seed: u64) -> String {
     let bare = |path: &Path| path.file_name().filter(|_| path.is_absolute()).map(PathBuf::from);
     let names = args.files.scenarios.iter().map(|path| bare(path).unwrap_or_else(|| path.clone()).display().to_string());
     let line = Line::of("brief").words(names).option("--with", &args.files.with).sets(&args.sets);

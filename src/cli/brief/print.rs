@@ -56,9 +56,10 @@ pub fn print(browsers: &Browsers, page: &Path, sheets: usize) -> Result<(), Fail
             }
             Err(fault) => ("PDF", fault),
         };
+        let is_missing = matches!(&fault, Fault::NotStarted(error) if error.kind() == std::io::ErrorKind::NotFound);
         if matches!(fault, Fault::Interrupted) {
             return Err(Failure::interrupted("interrupted; the page is written, but not printed"));
-        } else if browsers.is_chosen || !fault.is_absence() {
+        } else if browsers.is_chosen || !is_missing {
             messages::say(&format!("warning: no {what} from `{}`, which {fault}", program.display()));
         }
     }

@@ -1,7 +1,7 @@
 //! The questions behind a brief's assumptions, and the scenario parameters that answer them.
 
 /// Who asks a question, and could answer it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, serde::Serialize)]
 pub enum Asker {
     /// Every board, before anything else.
     Board,

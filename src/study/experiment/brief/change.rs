@@ -9,7 +9,7 @@ use folkmoot_model::story::rules;
 use std::ops::Range;
 
 /// One step of one rule of the rule set to choose.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, serde::Serialize)]
 pub struct Remedy {
     /// The rule as it is, and as it becomes, in sentences.
     pub rule: [String; 2],

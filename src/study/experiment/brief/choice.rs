@@ -16,7 +16,7 @@ const DRAWS: u64 = 400;
 const FEWEST: usize = 20;
 
 /// What is chosen, and how sure that is as far as luck goes.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, serde::Serialize)]
 pub struct Recommendation {
     /// The rule set.
     pub best: usize,
@@ -25,6 +25,7 @@ pub struct Recommendation {
     /// Whether as many other trials would choose the same, 95 times of 100.
     pub is_sure: bool,
     /// By rule set, whether it is surely not the choice.
+    #[serde(skip)]
     is_out: Vec<bool>,
 }
 

@@ -49,6 +49,7 @@ pub struct BriefRequest<'a> {
 }
 
 /// What came out.
+#[derive(serde::Serialize)]
 pub struct Brief {
     /// The rule sets as they are.
     pub trials: Trials,
@@ -64,10 +65,12 @@ pub struct Brief {
     /// A small change of the rule set to choose that makes it the choice in more cases; `None` if no single step does.
     pub change: Option<Remedy>,
     /// One request under every rule set; `None` if none differs in its fate.
+    #[serde(skip)]
     pub attempt: Option<Attempt>,
 }
 
 /// A question with its answers.
+#[derive(serde::Serialize)]
 pub struct Inquiry {
     /// The question.
     pub ask: String,
@@ -80,6 +83,7 @@ pub struct Inquiry {
 }
 
 /// A question on which the choice hangs.
+#[derive(serde::Serialize)]
 pub struct Switch {
     /// The question.
     pub ask: String,
@@ -96,7 +100,7 @@ pub struct Switch {
 }
 
 /// An answer.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, serde::Serialize)]
 pub struct Reply {
     /// In words.
     pub words: String,

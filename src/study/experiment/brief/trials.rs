@@ -60,19 +60,21 @@ impl Row {
 pub type Means = [Option<f64>; Row::ALL.len()];
 
 /// What is kept of a trial; `None` where there is no value.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, serde::Serialize)]
 struct Trial {
     rows: Means,
     /// Money that was paid in, major units.
     paid_in: f64,
     /// By group, share of decisions that would have gone another way without it.
+    #[serde(rename = "decisive_shares")]
     turned: Vec<Option<f64>>,
 }
 
 /// Trials of several rule sets; number `r` of each met the same dice.
-#[derive(Clone, Debug, Default, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq, serde::Serialize)]
 pub struct Trials {
     /// By rule set.
+    #[serde(rename = "by_rule_set")]
     of: Vec<Vec<Trial>>,
     /// The kind of decision that [`Row::Wait`] is about, and the id of its wait; `None` for all kinds.
     wait: Option<(String, String)>,

@@ -1,13 +1,13 @@
 //! The brief's technical details: every number with its interval, every assumption, and what a paper must report.
 
-use super::Report;
-use crate::experiment::brief::{Inquiry, LEVEL, Reply, Row, bounds};
-use crate::export::brief::Appendix;
+use super::context::Context;
+use crate::experiment::brief::{LEVEL, Reply, Row, Trials, bounds};
+use crate::export::brief::{Appendix, Set};
 use crate::folder::csv_table;
 use crate::stats::{proportion, quantile_interval, t_interval};
 
-/// What a row is called in tables, the metric that it is made of, and its unit.
-fn named(row: Row) -> [&'static str; 3] {
+/// Returns a criterion's name, the id of its metric and its unit.
+fn labels(row: Row) -> [&'static str; 3] {
     match row {
         Row::Taken => ["money stolen", "money_diverted", "major units"],
         Row::Paid => ["dishonest requests paid", "harm_passed_share_adversary", "% of those made"],
@@ -21,31 +21,27 @@ fn named(row: Row) -> [&'static str; 3] {
     }
 }
 
-fn is_share(row: Row) -> bool {
-    matches!(row, Row::Paid | Row::Harmful | Row::Stopped | Row::Open | Row::Unpaid | Row::Failed)
-}
-
-/// A number of a row with its digits: four that count.
-fn shown(row: Row, value: f64) -> String {
-    let value = if is_share(row) { 100.0 * value } else { value };
+/// Formats a value of a criterion: shares as percentages, with two decimals below 1 000.
+fn format_value(row: Row, value: f64) -> String {
+    let value = if row == Row::Taken || row.is_wait() { value } else { 100.0 * value };
     let digits = if value.abs() >= 1000.0 { 0 } else { 2 };
     format!("{value:.digits$}")
 }
 
-/// All tables of the page for researchers.
-pub fn tables(report: &Report) -> Vec<Appendix> {
-    let mut tables = vec![means(report), differences(report)];
-    if !report.brief.asked.is_empty() {
-        let mut rows = assumptions(&report.names, &report.brief.asked);
+/// Builds the tables of the appendix.
+pub fn tables(context: &Context) -> Vec<Appendix> {
+    let mut tables = vec![means_table(context), differences_table(context)];
+    if !context.brief.asked.is_empty() {
+        let mut rows = assumption_rows(context);
         let head = rows.remove(0);
         tables.push(Appendix { title: "Every assumption, one at a time".to_owned(), head, rows });
     }
-    tables.push(checklist(report));
+    tables.push(reporting_checklist(context));
     tables
 }
 
-fn means(report: &Report) -> Appendix {
-    let trials = &report.brief.trials;
+fn means_table(context: &Context) -> Appendix {
+    let trials = context.trials;
     let cell = |set: usize, row: Row| {
         let mut values = trials.values(set, row);
         let interval = match row {
@@ -56,93 +52,90 @@ fn means(report: &Report) -> Appendix {
             }
             _ => t_interval(&values, LEVEL),
         };
-        let mean = trials.typical(set, row).map_or_else(|| "no value".to_owned(), |mean| shown(row, mean));
-        let interval = interval.map_or_else(String::new, |it| format!(" ({} to {})", shown(row, it.low), shown(row, it.high)));
+        let mean = trials.typical(set, row).map_or_else(|| "no value".to_owned(), |mean| format_value(row, mean));
+        let interval =
+            interval.map_or_else(String::new, |it| format!(" ({} to {})", format_value(row, it.low), format_value(row, it.high)));
         let some = if values.len() < trials.n() { format!(", {} trials", values.len()) } else { String::new() };
         mean + &interval + &some
     };
     let line = |row: Row| {
-        let [name, metric, unit] = named(row);
+        let [name, metric, unit] = labels(row);
         let cells = (0..trials.sets()).map(|set| cell(set, row));
         [format!("{name}: {metric}, {unit}")].into_iter().chain(cells).collect()
     };
     Appendix {
         title: format!("Means over {} trials, of waits the middle trial; in brackets 95 % intervals", trials.n()),
-        head: ["what is compared".to_owned()].into_iter().chain(report.names.clone()).collect(),
+        head: ["what is compared".to_owned()].into_iter().chain(context.names.to_vec()).collect(),
         rows: Row::ALL.map(line).to_vec(),
     }
 }
 
-fn differences(report: &Report) -> Appendix {
-    let trials = &report.brief.trials;
-    let best = report.brief.choice.best;
+fn differences_table(context: &Context) -> Appendix {
+    let Context { trials, best, .. } = *context;
     let others: Vec<usize> = (0..trials.sets()).filter(|set| *set != best).collect();
     let cell = |set: usize, row: Row| {
         let Some(found) = trials.apart(row, [best, set]) else { return "no value".to_owned() };
         let (low, high) = bounds(&found);
-        format!("{} ({} to {})", shown(row, found.difference), shown(row, low), shown(row, high))
+        format!("{} ({} to {})", format_value(row, found.difference), format_value(row, low), format_value(row, high))
     };
-    let line = |row: Row| [named(row)[0].to_owned()].into_iter().chain(others.iter().map(|&set| cell(set, row))).collect();
+    let line = |row: Row| [labels(row)[0].to_owned()].into_iter().chain(others.iter().map(|&set| cell(set, row))).collect();
     Appendix {
-        title: format!("Less what \u{2018}{}\u{2019} has, trial by trial under the same dice", report.names[best]),
-        head: ["what is compared".to_owned()].into_iter().chain(others.iter().map(|&set| report.names[set].clone())).collect(),
+        title: format!("Less what {} has, trial by trial under the same dice", context.name(best)),
+        head: ["what is compared".to_owned()].into_iter().chain(others.iter().map(|&set| context.names[set].clone())).collect(),
         rows: Row::ALL.map(line).to_vec(),
     }
 }
 
-/// Every answer to every question that was not assumed: the choice, and under each rule set money taken and wait. The first row is the header.
-pub fn assumptions(names: &[String], asked: &[Inquiry]) -> Vec<Vec<String>> {
+/// Tabulates the best rule set, the money stolen and the wait for each value of each assumption. The first row is the header.
+pub fn assumption_rows(context: &Context) -> Vec<Vec<String>> {
+    let (names, asked) = (context.names, &context.brief.asked);
     let head = ["question", "answer", "best choice"].map(str::to_owned).into_iter();
     let columns = ["money stolen", "days of waiting"].map(|what| names.iter().map(move |name| format!("{what}: {name}")));
     let mut rows: Vec<Vec<String>> = vec![head.chain(columns.into_iter().flatten()).chain(["trials".to_owned()]).collect()];
     let row = |question: &str, answer: &str, step: &Reply| {
-        let taken = (0..names.len()).map(|set| shown(Row::Taken, step.taken(set)));
-        let wait = step.means.iter().map(|means| {
-            let wait = means[Row::Wait as usize];
-            wait.map_or_else(String::new, |wait| shown(Row::Wait, wait))
-        });
+        let taken = (0..names.len()).map(|set| format_value(Row::Taken, step.taken(set)));
+        let wait = step
+            .means
+            .iter()
+            .map(|means| means[Row::Wait as usize].map_or_else(String::new, |wait| format_value(Row::Wait, wait)));
         let n = [step.n.to_string()];
         [question.to_owned(), answer.to_owned(), names[step.best].clone()].into_iter().chain(taken).chain(wait).chain(n).collect()
     };
-    let as_it_is = asked.first().and_then(|asked| asked.steps.iter().find(|step| step.assumed));
-    rows.extend(as_it_is.map(|step| row("Everything", "as assumed", step)));
+    let baseline = asked.first().and_then(|asked| asked.steps.iter().find(|step| step.assumed));
+    rows.extend(baseline.map(|step| row("Everything", "as assumed", step)));
     for asked in asked {
         rows.extend(asked.steps.iter().filter(|step| !step.assumed).map(|step| row(&asked.ask, &step.words, step)));
     }
     rows
 }
 
-/// Every trial, for whoever wants to compute something else from it.
-pub fn data(report: &Report) -> Vec<u8> {
-    let trials = &report.brief.trials;
-    let head = ["trial", "rule_set"].map(str::to_owned).into_iter().chain(Row::ALL.map(|row| named(row)[1].to_owned()));
-    // `survived` is turned on the page, so that less is better of everything; here it is what its name says.
+/// Returns a CSV table with one row per run and rule set.
+pub fn trials_csv(trials: &Trials, sets: &[Set]) -> Vec<u8> {
+    let head = ["trial", "rule_set"].map(str::to_owned).into_iter().chain(Row::ALL.map(|row| labels(row)[1].to_owned()));
+    // The page inverts `survived` so that less is always better; the table has the metric itself.
     let cell = |row: Row, value: Option<f64>| {
         value.map_or_else(String::new, |value| if row == Row::Failed { 1.0 - value } else { value }.to_string())
     };
-    let of = |trial: usize, set: usize| {
+    let record = |trial: usize, set: usize| {
         let cells = Row::ALL.map(|row| cell(row, trials.value(set, trial, row)));
-        [trial.to_string(), report.names[set].clone()].into_iter().chain(cells).collect::<Vec<String>>()
+        [trial.to_string(), sets[set].name.clone()].into_iter().chain(cells).collect::<Vec<String>>()
     };
     let rows = (0..trials.n()).flat_map(|trial| (0..trials.sets()).map(move |set| (trial, set)));
-    csv_table([head.collect::<Vec<String>>()].into_iter().chain(rows.map(|(trial, set)| of(trial, set))))
+    csv_table([head.collect::<Vec<String>>()].into_iter().chain(rows.map(|(trial, set)| record(trial, set))))
 }
 
-/// What a report of a simulation study has to say.
+/// Lists what the reporting guidelines for simulation studies ask for.
 ///
 /// # Source
 /// Monks and others, "Strengthening the reporting of empirical simulation studies: Introducing the STRESS guidelines" (2019); Grimm and
 /// others, "The ODD Protocol for Describing Agent-Based and Other Simulation Models: A Second Update" (2020).
-fn checklist(report: &Report) -> Appendix {
-    let first = &report.variants[0].scenario;
+fn reporting_checklist(context: &Context) -> Appendix {
+    let first = &context.scenarios[0];
     let days = |ticks| crate::story::words::length(first.clock, ticks);
     let groups: Vec<String> =
         (0..first.groups.len()).map(|group| format!("{} ({})", first.people(group), first.groups[group].count)).collect();
-    let left_out = match first.warm_up {
-        crate::units::Ticks(0) => "nothing".to_owned(),
-        begin => format!("the first {}", days(begin)),
-    };
-    let assumptions = match report.brief.asked.len() {
+    let warm_up = if first.warm_up.0 == 0 { "nothing".to_owned() } else { format!("the first {}", days(first.warm_up)) };
+    let varied = match context.brief.asked.len() {
         0 => "None was varied.".to_owned(),
         n => format!("{n} questions, each halved and doubled for all rule sets, are in the table above."),
     };
@@ -165,12 +158,12 @@ fn checklist(report: &Report) -> Appendix {
         ),
         (
             "Data and assumptions (STRESS 3, ODD 5 and 6)",
-            format!("All numbers stand in the scenario files, with defaults filled in by `folkmoot check --resolved`. {assumptions}"),
+            format!("All numbers stand in the scenario files, with defaults filled in by `folkmoot check --resolved`. {varied}"),
         ),
         (
             "Experimentation (STRESS 4)",
-            format!("{} trials of each rule set; trial r of all of them meets the same dice. Root of all randomness: {}. Left out of the numbers: {left_out}.",
-                report.brief.trials.n(), first.seed),
+            format!("{} trials of each rule set; trial r of all of them meets the same dice. Root of all randomness: {}. Left out of the numbers: {warm_up}.",
+                context.trials.n(), first.seed),
         ),
         (
             "Implementation and code (STRESS 5 and 6)",

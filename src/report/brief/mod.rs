@@ -1,0 +1,101 @@
+//! The reports of `folkmoot brief` and `folkmoot compare --assumptions`: which rule set to choose, and what would change the choice.
+//!
+//! [`crate::experiment::brief`] runs the simulations, this module words the results, and [`crate::export::brief::html`] renders the page.
+
+mod appendix;
+mod comparison_table;
+mod context;
+mod finding;
+mod numbers;
+mod page;
+mod power;
+mod rule_sets;
+mod sensitivity;
+mod verdict;
+
+pub use page::PageOptions;
+
+use super::invalid;
+use crate::error::Error;
+use crate::experiment::brief::{self as experiment, Brief, BriefRequest};
+use crate::export::brief::{Handout, MOST_SETS};
+use context::Context;
+use serde::Serialize;
+use std::sync::atomic::AtomicBool;
+
+/// The longest name of a rule set that fits on the page, in characters.
+const MAX_NAME_LENGTH: usize = 36;
+
+/// A one-page comparison of rule sets, and the results behind it.
+#[derive(Serialize)]
+pub struct BriefReport {
+    /// The content of the page.
+    pub page: Handout,
+    /// The simulation results. Rule sets are in the order of `page.sets`.
+    pub results: Brief,
+}
+
+impl BriefReport {
+    /// Simulates two to five rule sets and builds the page. Returns `None` if `stop` is set before the runs end.
+    ///
+    /// `progress` is called at the start of each step, with the total number of steps.
+    ///
+    /// # Errors
+    /// If there are too few or too many rule sets, a name is too long or repeated, or the runs do not fit in memory.
+    ///
+    /// # Panics
+    /// If `options` has fewer names or changes than there are scenarios.
+    pub fn compute(
+        request: &BriefRequest,
+        options: &PageOptions,
+        stop: &AtomicBool,
+        progress: &mut dyn FnMut(usize),
+    ) -> Result<Option<BriefReport>, Error> {
+        check_names(&options.names)?;
+        let Some(results) = experiment::brief(request, stop, progress)? else { return Ok(None) };
+        let page = page::build_page(&Context::new(request.scenarios, &options.names, &results), options, request.screened == 0);
+        Ok(Some(BriefReport { page, results }))
+    }
+
+    /// Returns the content of `trials.csv`: one row per run and rule set.
+    pub fn trials_csv(&self) -> Vec<u8> {
+        appendix::trials_csv(&self.results.trials, &self.page.sets)
+    }
+}
+
+/// The best rule set when each assumption is halved and doubled.
+#[derive(Serialize)]
+pub struct AssumptionsReport {
+    /// The recommendation and the assumptions that reverse it, in one line.
+    pub summary: String,
+    /// A header, then one row per value of each assumption, as in `assumptions.csv`.
+    pub table: Vec<Vec<String>>,
+}
+
+impl AssumptionsReport {
+    /// Summarises the `results` that [`experiment::brief`] returned for `request`. `names` has one name for each scenario.
+    pub fn new(request: &BriefRequest, names: &[String], results: &Brief) -> AssumptionsReport {
+        let context = Context::new(request.scenarios, names, results);
+        AssumptionsReport { summary: sensitivity::summarise_assumptions(&context), table: appendix::assumption_rows(&context) }
+    }
+}
+
+/// Checks that the rule sets fit on the page and can be distinguished.
+fn check_names(names: &[String]) -> Result<(), Error> {
+    if !(2..=MOST_SETS).contains(&names.len()) {
+        let found = format!("{} rule sets", names.len());
+        return Err(invalid("the command line", &found, "two to five", "`folkmoot compare` accepts any number"));
+    }
+    for (at, name) in names.iter().enumerate() {
+        if name.chars().count() > MAX_NAME_LENGTH {
+            let expected = format!("a name of at most {MAX_NAME_LENGTH} characters");
+            let hint = "set a shorter name with `title = \"...\"` in the scenario";
+            return Err(invalid("the page", &format!("`{name}`"), &expected, hint));
+        }
+        if names[..at].contains(name) {
+            let hint = "rename one rule set with `title = \"...\"` in its scenario";
+            return Err(invalid("the page", &format!("`{name}` twice"), "distinct names", hint));
+        }
+    }
+    Ok(())
+}
