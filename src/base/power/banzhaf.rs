@@ -1,10 +1,10 @@
 //! Banzhaf power and Coleman's three indices: how often a player is pivotal when all coalitions are equally likely.
 
-use super::census::{Swings, swings};
+use super::census::swings;
 use super::game::Game;
 use super::reduced::Reduction;
-use super::{Estimate, Method, sample};
-use crate::dice::Stream;
+use super::swings::Swings;
+use super::{Estimate, Method};
 use crate::math::fraction::{Fraction, quotient};
 use num_bigint::BigUint;
 
@@ -84,16 +84,6 @@ impl Banzhaf {
     /// O(n W) for `n` players of total weight `W`, after equal weights are merged and common factors divided out.
     pub fn exact(game: &Game) -> Option<Banzhaf> {
         swings(&Reduction::of(game), false).map(|found| Banzhaf::from_swings(&found))
-    }
-
-    /// From random coalitions, with intervals. See [`super::sampled_banzhaf`].
-    pub fn sampled(game: &Game, draws: u32, stream: &mut Stream) -> Banzhaf {
-        sample::banzhaf(game.n_players(), draws, stream, |coalition, turns| sample::look(game, coalition, turns))
-    }
-
-    /// By counting where that is quick, else sampled.
-    pub fn of(game: &Game, stream: &mut Stream) -> Banzhaf {
-        Banzhaf::exact(game).unwrap_or_else(|| Banzhaf::sampled(game, sample::draws(game.n_players()), stream))
     }
 
     /// The players that never turn a coalition, in order; `None` when sampled, where that cannot be known.

@@ -3,40 +3,12 @@
 //! A player is pivotal for `s` others if they weigh too little for `s` members but, with the player, enough for `s + 1`: the
 //! difference of two such counts.
 
-use super::banzhaf::Banzhaf;
 use super::halves::{self, Halves};
 use super::heads;
 use super::reduced::Reduction;
-use super::shapley::Shapley;
+use super::swings::{Census, Swings};
 use super::table;
 use num_bigint::BigUint;
-
-/// Coalitions counted by size and weight.
-pub(super) trait Census {
-    /// For each size from 0, the coalitions of that size that weigh less than the limit of that size, among all players
-    /// (`None`) or all but one member of a class. One single limit asks for all sizes at once.
-    fn lighter(&self, without: Option<usize>, limits: &[u128]) -> Vec<BigUint>;
-}
-
-/// What the exact indices are computed from.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Swings {
-    /// Class of each player; `None` for those left aside, who turn nothing and double the coalitions.
-    pub(super) class_of: Vec<Option<usize>>,
-    /// Players who were counted.
-    pub(super) n_players: usize,
-    /// Winning coalitions.
-    pub(super) winning: BigUint,
-    /// By class: coalitions of others that a member turns, by their size; or one number for all sizes.
-    pub(super) classes: Vec<Vec<BigUint>>,
-}
-
-impl Swings {
-    /// The indices of all players. Swings must be told apart by size.
-    pub(super) fn indices(&self) -> (Banzhaf, Shapley) {
-        (Banzhaf::from_swings(self), Shapley::from_swings(self))
-    }
-}
 
 /// Largest cost of an exact answer, in machine operations: a few seconds.
 const MAX_STEPS: f64 = 2e9;
@@ -91,16 +63,6 @@ fn differences(game: &Reduction, by_size: bool, census: &dyn Census) -> Swings {
     let losing: BigUint = census.lighter(None, all_sizes).into_iter().sum();
     let winning = if game.dual { losing } else { (BigUint::from(1_u8) << n_players) - losing };
     Swings { class_of: game.class_of.clone(), n_players, winning, classes: classes.collect() }
-}
-
-/// The `n`-th row of Pascal's triangle.
-pub(super) fn binomials(n: usize) -> Vec<BigUint> {
-    let mut row = vec![BigUint::from(1_u8)];
-    for k in 0..n {
-        let next = &row[k] * (n - k) / (k + 1);
-        row.push(next);
-    }
-    row
 }
 
 #[cfg(test)]

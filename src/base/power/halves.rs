@@ -6,8 +6,8 @@
 //! # Source
 //! Horowitz and Sahni, "Computing Partitions with Applications to the Knapsack Problem" (1974).
 
-use super::census::Census;
 use super::reduced::Reduction;
+use super::swings::Census;
 use num_bigint::BigUint;
 
 /// Most players: the lists of one half then take a few megabytes.

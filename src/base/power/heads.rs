@@ -1,7 +1,7 @@
 //! Counts coalitions by their number of players from each class: for rules that depend only on that, with few classes and any
 //! number of players.
 
-use super::census::{Swings, binomials};
+use super::swings::{Swings, binomials};
 use num_bigint::BigUint;
 
 /// Ways of drawing heads from classes of so many members.

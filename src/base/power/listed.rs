@@ -1,7 +1,7 @@
 //! An arbitrary game, listed coalition by coalition: for few players, and for the indices of minimal winning coalitions.
 
-use super::census::Swings;
 use super::game::Game;
+use super::swings::Swings;
 use crate::math::fraction::Fraction;
 use num_bigint::BigUint;
 

@@ -46,6 +46,7 @@ mod reduced;
 mod sample;
 mod shapley;
 mod stage;
+mod swings;
 mod table;
 mod tiered;
 mod wide;

@@ -13,6 +13,30 @@ use crate::math;
 /// Standard errors to each side of a 95 % interval.
 pub(super) const Z: f64 = 1.959_963_984_540_054;
 
+impl Banzhaf {
+    /// From random coalitions, with intervals. See [`sampled_banzhaf`].
+    pub fn sampled(game: &Game, draws: u32, stream: &mut Stream) -> Banzhaf {
+        banzhaf(game.n_players(), draws, stream, |coalition, turns| look(game, coalition, turns))
+    }
+
+    /// By counting where that is quick, else sampled.
+    pub fn of(game: &Game, stream: &mut Stream) -> Banzhaf {
+        Banzhaf::exact(game).unwrap_or_else(|| Banzhaf::sampled(game, draws(game.n_players()), stream))
+    }
+}
+
+impl Shapley {
+    /// From random orders, with intervals. See [`sampled_shapley`].
+    pub fn sampled(game: &Game, draws: u32, stream: &mut Stream) -> Shapley {
+        shapley(game.n_players(), draws, stream, |order| pivot(game, order))
+    }
+
+    /// By counting where that is quick, else sampled.
+    pub fn of(game: &Game, stream: &mut Stream) -> Shapley {
+        Shapley::exact(game).unwrap_or_else(|| Shapley::sampled(game, draws(game.n_players()), stream))
+    }
+}
+
 /// Banzhaf's and Coleman's indices of any rule, from random coalitions.
 ///
 /// * `n_players`: how many they are.
@@ -62,7 +86,7 @@ pub(super) fn draws(n_players: usize) -> u32 {
 }
 
 /// Whether a coalition wins, and whose change of mind would change that.
-pub(super) fn look(game: &Game, coalition: &[bool], turns: &mut [bool]) -> bool {
+fn look(game: &Game, coalition: &[bool], turns: &mut [bool]) -> bool {
     let heads = coalition.iter().filter(|&&is_in| is_in).count();
     let members = coalition.iter().zip(game.weights()).filter(|(is_in, _)| **is_in);
     let weight: u128 = members.map(|(_, &weight)| u128::from(weight)).sum();
@@ -78,7 +102,7 @@ pub(super) fn look(game: &Game, coalition: &[bool], turns: &mut [bool]) -> bool 
 }
 
 /// The place in the order of the player who turns the decision.
-pub(super) fn pivot(game: &Game, order: &[usize]) -> Option<usize> {
+fn pivot(game: &Game, order: &[usize]) -> Option<usize> {
     let mut weight = 0;
     order.iter().enumerate().position(|(before, &player)| {
         weight += u128::from(game.weights()[player]);
@@ -98,12 +122,7 @@ struct Swings {
 }
 
 /// See [`sampled_banzhaf`]; `look` says who wins and marks the players who turn it.
-pub(super) fn banzhaf(
-    n_players: usize,
-    draws: u32,
-    stream: &mut Stream,
-    mut look: impl FnMut(&[bool], &mut [bool]) -> bool,
-) -> Banzhaf {
+fn banzhaf(n_players: usize, draws: u32, stream: &mut Stream, mut look: impl FnMut(&[bool], &mut [bool]) -> bool) -> Banzhaf {
     let mut coalition = vec![false; n_players];
     let mut turns = vec![false; n_players];
     let mut seen = vec![Swings::default(); n_players];
@@ -160,12 +179,7 @@ impl Sums {
 }
 
 /// See [`sampled_shapley`]; `pivot` gives the place in the order of the player who turns the decision.
-pub(super) fn shapley(
-    n_players: usize,
-    draws: u32,
-    stream: &mut Stream,
-    mut pivot: impl FnMut(&[usize]) -> Option<usize>,
-) -> Shapley {
+fn shapley(n_players: usize, draws: u32, stream: &mut Stream, mut pivot: impl FnMut(&[usize]) -> Option<usize>) -> Shapley {
     let mut hits = vec![0.0; n_players];
     let mut order: Vec<usize> = (0..n_players).collect();
     for _ in 0..draws {

@@ -1,10 +1,10 @@
 //! Shapley-Shubik power: how often a player is pivotal when all join in a random order.
 
-use super::census::{Swings, swings};
+use super::census::swings;
 use super::game::Game;
 use super::reduced::Reduction;
-use super::{Estimate, Method, sample};
-use crate::dice::Stream;
+use super::swings::Swings;
+use super::{Estimate, Method};
 use crate::math::fraction::Fraction;
 use num_bigint::BigUint;
 
@@ -37,16 +37,6 @@ impl Shapley {
             _ => fractions(&swings(&small, true)?),
         };
         Some(Shapley::by_player(&by_class, &small.class_of))
-    }
-
-    /// From random orders, with intervals. See [`super::sampled_shapley`].
-    pub fn sampled(game: &Game, draws: u32, stream: &mut Stream) -> Shapley {
-        sample::shapley(game.n_players(), draws, stream, |order| sample::pivot(game, order))
-    }
-
-    /// By counting where that is quick, else sampled.
-    pub fn of(game: &Game, stream: &mut Stream) -> Shapley {
-        Shapley::exact(game).unwrap_or_else(|| Shapley::sampled(game, sample::draws(game.n_players()), stream))
     }
 
     /// The swings must be told apart by size.

@@ -8,8 +8,8 @@
 //! Mann and Shapley, "Values of Large Games VI" (1962), generating functions; Bilbao et al., "Generating functions for
 //! computing power indices efficiently" (2000).
 
-use super::census::{Census, binomials};
 use super::reduced::Reduction;
+use super::swings::{Census, binomials};
 use super::wide::Wide;
 use num_bigint::BigUint;
 

@@ -6,6 +6,7 @@ use super::game::GameError;
 use super::heads;
 use super::listed::Listed;
 use super::shapley::Shapley;
+use super::swings::Swings;
 use super::{sample, sampled_banzhaf, sampled_shapley};
 use crate::dice::Stream;
 use std::collections::BTreeMap;
@@ -182,6 +183,13 @@ impl Tiered {
         let mut groups = vec![Vec::new(); self.n_groups];
         self.players().for_each(|(group, weight)| groups[group].push(weight));
         groups.into_iter().map(largest_first).collect()
+    }
+}
+
+impl Swings {
+    /// Returns both indices of all players. The swings must be counted by coalition size.
+    pub(super) fn indices(&self) -> (Banzhaf, Shapley) {
+        (Banzhaf::from_swings(self), Shapley::from_swings(self))
     }
 }
 

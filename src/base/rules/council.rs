@@ -1,7 +1,8 @@
 //! The council rule: m of n approvals, optionally with k vetoes; or a required number of committees, each m of n.
 
-use super::defect::{Defect, Flaw, QuorumCheck};
+use super::defect::{Defect, Flaw};
 use super::quorum::QuorumBase;
+use super::quorum_check::QuorumCheck;
 use super::{Article, Draft, Electors, Facts, Opening, Play, Resolve, Rule, Side, Tempo, Verdict};
 use crate::text::{Prose, count, counted};
 use crate::units::{Ratio, Ticks};

@@ -1,7 +1,6 @@
 //! Drafting errors: rules that run, but do not do what they appear to.
 
 use super::Enough;
-use super::quorum::QuorumBase;
 use crate::units::Ratio;
 use serde::Serialize;
 
@@ -89,28 +88,5 @@ impl Defect {
     #[must_use]
     pub fn within(self, table: &str) -> Defect {
         Defect { path: format!("{table}.{}", self.path), ..self }
-    }
-}
-
-/// What a rule asks of the whole electorate, so that staying away counts against it, and how one decision fared.
-#[derive(Clone, Copy, Debug)]
-pub struct QuorumCheck {
-    /// Its key in the rule's table.
-    pub key: &'static str,
-    /// Which ballots help.
-    pub counted: QuorumBase,
-    /// Those that there were, over the electorate: seats or weight, as the rule counts, and not reduced.
-    pub had: Ratio,
-    /// Whether they were enough.
-    pub is_met: bool,
-    /// A value for the key, as TOML, for which so much would be enough.
-    pub lowered: fn(Ratio) -> String,
-}
-
-/// A share as TOML, rounded down to the percent, or below that to a hundredth of one.
-pub fn share_below(share: Ratio) -> String {
-    match (share.floor_of(100), share.floor_of(10_000)) {
-        (0, hundredths @ 1..) => format!("\"0.{hundredths:02}%\""),
-        (percent, _) => format!("\"{percent}%\""),
     }
 }

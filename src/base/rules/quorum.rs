@@ -3,7 +3,6 @@
 //! Which ballots count and how much of them is needed are two questions, and real systems mix the answers freely. The
 //! definition alone moves the share of votes that reach a result by factors (see [`crate::theory::active_vote`]).
 
-use super::defect::{QuorumCheck, share_below};
 use super::turnout::Dynamic;
 use super::wide::Wide;
 use super::{Facts, Side};
@@ -199,26 +198,6 @@ impl Quorum {
         Gap { had, whole, needed, ..gap }
     }
 
-    /// How a vote fared with it; `None` where nothing is asked for.
-    pub(super) fn hurdle(&self, rounding: Rounding, facts: &Facts) -> Option<QuorumCheck> {
-        let counted = self.counted();
-        let lowered: fn(Ratio) -> String = match counted {
-            QuorumBase::Cast => |had| format!("{{ participation = {} }}", share_below(had)),
-            QuorumBase::Yes => |had| format!("{{ for = {} }}", share_below(had)),
-            QuorumBase::YesAndAbstain => |had| format!("{{ for_and_abstain = {} }}", share_below(had)),
-            QuorumBase::YesAndNo => |had| format!("{{ for_and_against = {} }}", share_below(had)),
-            QuorumBase::No => |had| format!("{{ against = {} }}", share_below(had)),
-        };
-        let had = Ratio { num: counted.of(facts).weight.0, den: facts.electorate.weight.0.max(1) };
-        (*self != Quorum::None).then(|| QuorumCheck {
-            key: "quorum",
-            counted,
-            had,
-            is_met: self.is_met(rounding, facts),
-            lowered,
-        })
-    }
-
     /// Whether so much of what it counts meets it, all else being as it is.
     fn is_enough(&self, counted: Side, rounding: Rounding, facts: &Facts) -> bool {
         let (part, whole) = (counted.weight.0, facts.electorate.weight.0);
@@ -312,7 +291,7 @@ pub fn least(most: u64, enough: impl Fn(u64) -> bool) -> u64 {
 }
 
 impl QuorumBase {
-    fn of(self, facts: &Facts) -> Side {
+    pub(super) fn of(self, facts: &Facts) -> Side {
         let count = &facts.count;
         match self {
             QuorumBase::Cast => count.cast(),

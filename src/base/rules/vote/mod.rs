@@ -6,22 +6,23 @@
 //!                              flips here: only noes for longer objection_only
 //! ```
 
+mod requirements;
+mod resolve;
 mod text;
 
-use super::confirmation::{self, Confirmation, Falling};
+use super::confirmation::{Confirmation, Falling};
 use super::deadline::{Early, Late};
-use super::defect::{Defect, Flaw, QuorumCheck, share_below};
+use super::defect::Defect;
 use super::delegation::liquid::Passing;
 use super::majority::Majority;
 use super::quorum::{Gap, PERVERSE, Quorum, QuorumBase, Rounding};
+use super::quorum_check::QuorumCheck;
 use super::veto::Veto;
 use super::weight::{Basis, Curve};
-use super::{
-    Article, Count, Draft, Electors, Enough, Facts, Memory, Opening, Play, Resolve, Rule, Side, Tempo, Verdict, Weighting,
-};
+use super::{Article, Count, Electors, Enough, Facts, Memory, Opening, Play, Rule, Side, Tempo, Verdict, Weighting};
 use crate::text::Prose;
 use crate::units::{Ratio, Ticks, Weight};
-use crate::written::{Length, Threshold};
+use crate::written::Threshold;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -97,49 +98,6 @@ pub struct Vote<T: Default + PartialEq = Ticks> {
 /// Whether something is its default, and not written out.
 fn is_usual<T: Default + PartialEq>(value: &T) -> bool {
     *value == T::default()
-}
-
-impl Resolve for Vote {
-    type Written = Vote<Length>;
-
-    fn body(written: &Vote<Length>) -> Option<&str> {
-        Some(&written.body)
-    }
-
-    fn is_talked_over(written: &Vote<Length>) -> bool {
-        written.period.is_none()
-    }
-
-    fn resolve(written: &Vote<Length>, draft: &mut dyn Draft) -> Vote {
-        let Vote {
-            period, weight, curve, cap, quorum, rounding, majority, approval, early, late, ballots, delegation, veto, ..
-        } = *written;
-        if let Some(period) = period {
-            draft.above_zero("period", period);
-        }
-        if let Quorum::FollowsTurnout { min, max } | Quorum::GrowsWithOpposition { min, max, .. } = quorum
-            && min.value() > max.value()
-        {
-            draft.refuse("quorum", &format!("expected `min` up to `max`, found {min} and {max}"), "");
-        }
-        if ballots == Ballots::Replace && period.is_none() {
-            draft.refuse("ballots", "at a meeting nobody votes twice", "add a `period`, or take `ballots` out");
-        }
-        if ballots == Ballots::Replace && early != Early::Never {
-            let message = "this vote never ends early: no result is certain while ballots may be replaced";
-            draft.warn("early", message, "remove `early`, or remove `ballots = \"replace\"`");
-        }
-        if let Some(hops) = delegation.and_then(|delegation| delegation.hops) {
-            draft.at_least_one("delegation.hops", "hand", hops);
-        }
-        let late = late.resolved(period, quorum, draft);
-        let (confirm, falling) = confirmation::resolve(written, draft);
-        let plain = Vote {
-            body: written.body.clone(),
-            ..Vote::plain(period.map(|period| draft.ticks("period", period)), quorum, majority)
-        };
-        Vote { weight, curve, cap, rounding, approval, early, late, ballots, delegation, veto, confirm, falling, ..plain }
-    }
 }
 
 impl Vote {
@@ -283,42 +241,16 @@ impl Rule for Vote {
     }
 
     fn check(&self, electors: &Electors) -> Vec<Defect> {
-        const NEVER: &str = "this quorum asks for more votes than all have together: nothing can pass";
-        const LESS: &str = "ask for less, or for a share: `quorum = { participation = \"20%\" }`";
-        let mut found = Vec::new();
-        let amount =
-            if let Quorum::ForWeight(votes) | Quorum::ParticipationWeight(votes) = self.quorum { Some(votes) } else { None };
-        if amount.is_some_and(|votes| electors.votes.is_some_and(|all| all < votes)) {
-            found.push(Defect::new(Flaw::UnmetQuorum, "quorum", NEVER, LESS));
-        }
-        let Some(seats) = electors.seats.filter(|seats| *seats > 0) else { return found };
-        let all = Side { seats, weight: Weight(u64::from(seats) * Weight::ONE.0) };
-        let facts = Facts { count: Count { yes: all, ..Count::default() }, ..Facts::all_spoken(all) };
-        if amount.is_none() && self.quorum.counted() != QuorumBase::No && !self.has_quorum(&facts) {
-            found.push(Defect::new(Flaw::UnmetQuorum, "quorum", NEVER, LESS));
-        }
-        if self.majority.carries(&facts.count, all.weight) != Some(true) {
-            let message = "this majority asks for more than everybody in favour: nothing can pass";
-            let hint = "`above` takes more than its share; where all must agree, write `majority = { at_least = \"100%\" }`";
-            found.push(Defect::new(Flaw::UnmetQuorum, "majority", message, hint));
-        }
-        found
+        requirements::find_unreachable(self, electors)
+    }
+
+    fn hurdles(&self, facts: &Facts) -> Vec<QuorumCheck> {
+        requirements::quorum_checks(self, facts)
     }
 
     fn is_locked(&self, electorate: Side, _groups: &[super::GroupFacts]) -> bool {
         let unanimous = Facts { count: Count { yes: electorate, ..Count::default() }, ..Facts::all_spoken(electorate) };
         self.quorum.counted() != QuorumBase::No && self.result(&unanimous) != Verdict::Pass
-    }
-
-    fn hurdles(&self, facts: &Facts) -> Vec<QuorumCheck> {
-        let Facts { count, electorate, .. } = facts;
-        let had = Ratio { num: count.yes.weight.0, den: electorate.weight.0.max(1) };
-        let in_favour = |key, is_met, lowered| QuorumCheck { key, counted: QuorumBase::Yes, had, is_met, lowered };
-        let carries = self.majority.carries(count, electorate.weight) == Some(true);
-        let is_of_all = self.majority.gap(count, *electorate).among.is_none();
-        let majority = is_of_all.then(|| in_favour("majority", carries, |_| "\"half\"".to_owned()));
-        let approval = self.approval.map(|_| in_favour("approval", self.is_approved(facts), share_below));
-        [self.quorum.hurdle(self.rounding, facts), majority, approval].into_iter().flatten().collect()
     }
 
     fn in_votes(&mut self) -> Option<(&'static str, Option<&mut Weight>)> {

@@ -16,6 +16,7 @@
 //! rows.
 
 mod given;
+mod input;
 mod morris;
 mod noise;
 mod partial;
@@ -25,7 +26,8 @@ mod resample;
 mod sobol;
 mod together;
 
-pub use given::{Input, given, together};
+pub use given::{given, together};
+pub use input::Input;
 pub use morris::morris;
 pub use noise::noise;
 pub use regress::{correlations, take_out};

@@ -1,6 +1,6 @@
 //! Detects correlated inputs, whose effects cannot be separated.
 
-use super::given::{Input, columns};
+use super::input::{Input, columns};
 use super::partial::ranks;
 use super::regress::{correlations, is_open, take_out};
 use super::resample::once;

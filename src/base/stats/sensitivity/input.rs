@@ -1,0 +1,46 @@
+//! The values of one input of a sensitivity analysis, and their encoding for a regression.
+
+use super::pawn::slices;
+
+/// The values of an input, row by row.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Input {
+    /// Numbers, which have an order.
+    Numbers(Vec<f64>),
+    /// Words, by number of the word; they have none.
+    Words(Vec<usize>),
+}
+
+impl Input {
+    pub(super) fn rows(&self, kept: &[usize]) -> Input {
+        match self {
+            Input::Numbers(values) => Input::Numbers(kept.iter().map(|&row| values[row]).collect()),
+            Input::Words(values) => Input::Words(kept.iter().map(|&row| values[row]).collect()),
+        }
+    }
+
+    pub(super) fn slices(&self) -> Vec<usize> {
+        match self {
+            Input::Numbers(values) => slices(values),
+            Input::Words(values) => values.clone(),
+        }
+    }
+
+    /// Columns that stand for it in a regression: itself, or one of 0 and 1 for each word but the first.
+    fn columns(&self) -> Vec<Vec<f64>> {
+        match self {
+            Input::Numbers(values) => vec![values.clone()],
+            Input::Words(values) => {
+                let words = values.iter().max().map_or(0, |last| last + 1);
+                let of = |word: usize| values.iter().map(|value| f64::from(u8::from(*value == word))).collect::<Vec<f64>>();
+                (1..words).map(of).collect()
+            }
+        }
+    }
+}
+
+/// The columns that stand for inputs in a regression, and the input of each.
+pub(super) fn columns(inputs: &[Input]) -> (Vec<usize>, Vec<Vec<f64>>) {
+    let of = |(number, input): (usize, &Input)| input.columns().into_iter().map(move |column| (number, column));
+    inputs.iter().enumerate().flat_map(of).unzip()
+}
