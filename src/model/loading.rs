@@ -1,7 +1,8 @@
 //! Loads a [`Scenario`]. This sits above the metrics, because a scenario is valid only if its result tables can be written.
 
 use crate::metrics::{Columns, Over, clash};
-use crate::scenario::load::{self, Tables, Template};
+use crate::scenario::load::{self, Template};
+use crate::scenario::result_tables::Tables;
 use crate::scenario::{Parameter, Problem, Problems, Scenario};
 use std::path::Path;
 

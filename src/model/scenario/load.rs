@@ -3,6 +3,7 @@
 use super::document::Document;
 use super::file::{AdversaryFile, ScenarioFile};
 use super::problem::{Problem, Problems, Severity};
+use super::result_tables::Tables;
 use super::{Scenario, ambiguous_numbers, read, report, resolve, retired, set, table, write};
 use crate::input::{MAX_ROWS, TooLarge};
 use serde::Deserialize;
@@ -10,16 +11,6 @@ use std::cell::LazyCell;
 use std::io::{Error, ErrorKind};
 use std::path::Path;
 use toml_edit::{DocumentMut, Item};
-
-/// What has to be known of the tables that runs will fill.
-pub struct Tables {
-    /// The first column that a group of this name would share with a metric, or with one of the groups before it.
-    pub clash_of_group: fn(&[String], &str) -> Option<String>,
-    /// The same of a kind of decision.
-    pub clash_of_kind: fn(&[String], &str) -> Option<String>,
-    /// Columns that have a value at every reporting date.
-    pub n_series: fn(&Scenario) -> usize,
-}
 
 /// Reads a file after the given edits.
 pub fn load(path: &Path, sets: &[(String, String)], results: &Tables) -> Result<(Scenario, Vec<Problem>), Problems> {

@@ -8,6 +8,7 @@ mod diagnostics;
 mod estimates;
 mod file;
 pub(crate) mod load;
+mod optional_keys;
 mod parameters;
 mod preset;
 mod prices;
@@ -17,6 +18,7 @@ mod register;
 #[doc(hidden)]
 pub mod report;
 mod resolve;
+pub(crate) mod result_tables;
 mod syntax;
 mod table;
 

@@ -1,11 +1,11 @@
 //! The resolved settings for money, trust, exit and the adversary. A run reads the same tables as the file has, with names
 //! replaced by ids.
 
-use super::file::{Length, NonNegative, Number, with_defaults};
+use super::optional_keys::with_defaults;
 use crate::attack::Move;
 use folkmoot_base::rules::{Exit, Reputation, Weighting, dual_governance};
 use folkmoot_base::units::{BodyId, CellId, GroupId, Money, Ratio, SourceId, Ticks};
-use folkmoot_base::written::Threshold;
+use folkmoot_base::written::{Length, NonNegative, Number, Threshold};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 

@@ -1,7 +1,8 @@
 //! What attacking costs. Prices belong to the organisation and not to a plan, so that no plan can make itself cheap.
 
-use super::file::{NonNegative, with_defaults};
+use super::optional_keys::with_defaults;
 use folkmoot_base::units::{Money, Ratio};
+use folkmoot_base::written::NonNegative;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;

@@ -1,6 +1,6 @@
 //! Sentences that announce a stage and explain its outcome.
 
-use super::tally::Tally;
+use super::tally::{Tally, heads};
 use super::weight::WeightWords;
 use super::words::{after, count, counted, people};
 use crate::scenario::Scenario;
@@ -10,9 +10,6 @@ use folkmoot_base::rules::route::{Ending, Stage};
 use folkmoot_base::rules::{Asks, Count, Facts, Opening};
 use folkmoot_base::units::{Clock, Tick};
 
-/// Seats of a body whose ballots are still counted in words.
-const IN_WORDS: u32 = 12;
-
 /// What a stage asks of whom, until when.
 pub fn announced(stage: &Stage, body: Option<&str>, now: Tick, clock: Clock) -> String {
     let rule = &stage.mechanism;
@@ -21,11 +18,6 @@ pub fn announced(stage: &Stage, body: Option<&str>, now: Tick, clock: Clock) -> 
     let ends = Some(rule.ends(now)).filter(|ends| *ends < Tick::NEVER).map_or_else(String::new, day);
     let place = if stage.at_meeting { " at a meeting" } else { "" };
     rule.announced(&Opening { body: body.unwrap_or("nobody"), place, until: &until, ends: &ends })
-}
-
-/// A number of heads: in words where the body is small.
-pub(super) fn heads(tally: &Tally, n: u32) -> String {
-    if tally.electorate.seats > IN_WORDS { format::count(n) } else { people(n) }
 }
 
 /// What was done in a stage, in the past tense.

@@ -1,7 +1,9 @@
 //! Tracks a proposal's events in its current stage, to explain the outcome.
 
+use super::words::people;
 use crate::event::Event;
 use crate::world::Closing;
+use folkmoot_base::format;
 use folkmoot_base::rules::choice::Mark;
 use folkmoot_base::rules::{Count, Side};
 use folkmoot_base::units::{GroupId, PartyId, ProposalId, Ratio, StageId, Tick};
@@ -81,4 +83,12 @@ impl Tallies {
             _ => {}
         }
     }
+}
+
+/// Seats of a body whose ballots are still counted in words.
+const IN_WORDS: u32 = 12;
+
+/// Formats a number of members, in words if the body is small.
+pub(super) fn heads(tally: &Tally, n: u32) -> String {
+    if tally.electorate.seats > IN_WORDS { format::count(n) } else { people(n) }
 }

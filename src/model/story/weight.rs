@@ -1,7 +1,6 @@
 //! Reports the weight of ballots where a rule counts weight and weights differ.
 
-use super::ending::heads;
-use super::tally::Tally;
+use super::tally::{Tally, heads};
 use super::words;
 use crate::scenario::Scenario;
 use folkmoot_base::rules::quorum::{Gap, QuorumBase};

@@ -3,7 +3,7 @@
 use super::World;
 use crate::event::{Ballot, Event};
 use crate::world::attention::readers::{Act, Marks};
-use crate::world::decisions::proposal_state::{ProposalState, Slot};
+use crate::world::decisions::{proposal_state::ProposalState, slot::Slot};
 use crate::world::money::stakes::On;
 use folkmoot_base::rules::Asks;
 use folkmoot_base::rules::choice::Mark;

@@ -14,6 +14,13 @@ use std::fmt;
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Law(pub Distribution);
 
+impl Law {
+    /// Returns the distribution of a member trait. Defaults have been filled in, so none is absent.
+    pub(crate) fn distribution(law: Option<Law>) -> Distribution {
+        law.map_or(Distribution::Fixed(0.0), |law| law.0)
+    }
+}
+
 /// How many items a party reads a day: a rate, a number or a law.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Attention {

@@ -20,6 +20,7 @@ pub use protest::ProtestFile;
 pub use route::{DecisionFile, MECHANISMS, NextFile, StageFile};
 pub use work::{BodyFile, CellFile, DrawnFile, ProposalsFile, WorkFile};
 
+use super::optional_keys::with_defaults;
 use super::organisation::{CaptureConditions, Feelings, Leverage, Vigilance};
 use folkmoot_base::rules::{Exit, Reputation};
 use folkmoot_base::units::{Point, Ratio};
@@ -180,28 +181,6 @@ impl Default for Space<Vec<Number>> {
         }
     }
 }
-
-/// Makes tables of which every key may be left out: behind `=` stands what it is then.
-macro_rules! with_defaults {
-    ($($(#[$about:meta])* pub struct $table:ident { $($(#[$doc:meta])* pub $key:ident: $kind:ty = $default:expr,)* })*) => {$(
-        $(#[$about])*
-        #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
-        #[serde(deny_unknown_fields, default)]
-        pub struct $table {
-            $(
-                $(#[$doc])*
-                pub $key: $kind,
-            )*
-        }
-
-        impl Default for $table {
-            fn default() -> $table {
-                $table { $($key: $default,)* }
-            }
-        }
-    )*};
-}
-pub(crate) use with_defaults;
 
 with_defaults! {
     /// How proposals are valued and judged. Merit is measured in standard deviations of the merit of honest proposals.

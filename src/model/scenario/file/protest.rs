@@ -1,6 +1,7 @@
 //! File format of protest: the more stake protests, the longer decisions wait; with enough of it, it leaves.
 
-use super::{days, percent, with_defaults};
+use super::{days, percent};
+use crate::scenario::optional_keys::with_defaults;
 use folkmoot_base::rules::weight::Basis;
 use folkmoot_base::units::Ratio;
 use folkmoot_base::written::{Length, NonNegative, Threshold};

@@ -2,7 +2,8 @@
 
 use super::law::Law;
 use super::people::Traits;
-use super::{ByName, percent, with_defaults};
+use super::{ByName, percent};
+use crate::scenario::optional_keys::with_defaults;
 use crate::scenario::{BodyKind, Budget, Distribution, Pays, archetype::Archetype};
 use folkmoot_base::rules::Federation;
 use folkmoot_base::rules::election::Election;

@@ -10,7 +10,6 @@
 //! Shares of weight are what they were. Amounts of votes in rules are told in the same unit, by [`super::weight`].
 
 use super::Resolver;
-use super::people::filled;
 use crate::scenario::Distribution;
 use crate::scenario::file::held::TokenAmount;
 use crate::scenario::file::{Law, MemberFile, ScenarioFile, Traits};
@@ -168,7 +167,7 @@ fn most_drawn(file: &ScenarioFile, has_own: fn(&MemberFile) -> bool, law: fn(&Tr
         (law(&group.traits()), f64::from(group.count.unwrap_or(0)) - own as f64)
     });
     let cells = file.cells.0.iter().map(|(_, cell)| (law(&cell.people), f64::from(cell.members)));
-    let sums = groups.chain(cells).filter(|(_, n)| *n > 0.0).map(|(law, n)| match filled(law) {
+    let sums = groups.chain(cells).filter(|(_, n)| *n > 0.0).map(|(law, n)| match Law::distribution(law) {
         law @ (Distribution::Fixed(_) | Distribution::Uniform { .. }) => n * law.highest(n),
         // One may draw the highest; the others stay around the mean, where there is one.
         law => 2.0 * (n * law.moments().0.min(law.highest(n)) + law.highest(n)),

@@ -2,7 +2,7 @@
 
 use super::Resolver;
 use crate::scenario::document::Document;
-use crate::scenario::load::Tables;
+use crate::scenario::result_tables::Tables;
 use crate::scenario::{Scenario, error_messages};
 use folkmoot_base::text::snake_case;
 use folkmoot_base::units::{BodyId, CellId, GroupId, KindId};

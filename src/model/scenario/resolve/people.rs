@@ -156,7 +156,7 @@ impl Resolver<'_, '_> {
     }
 
     fn group(&mut self, path: &str, name: &str, count: u32, traits: &Traits, members: Vec<Member>) -> Group {
-        let [context, pledge, tokens] = [traits.context, traits.pledge, traits.tokens].map(filled);
+        let [context, pledge, tokens] = [traits.context, traits.pledge, traits.tokens].map(Law::distribution);
         let attention = traits.attention.map_or(Distribution::Fixed(0.0), Attention::per_day);
         let number = |number: Option<NonNegative>| number.map_or(0.0, |number| number.0);
         let purse = number(traits.purse);
@@ -176,7 +176,7 @@ impl Resolver<'_, '_> {
             turnout: traits.turnout,
             alone: traits.alone == Some(true),
             context,
-            theta: filled(traits.theta),
+            theta: Law::distribution(traits.theta),
             tolerance: number(traits.tolerance),
             alpha: number(traits.alpha),
             rho: number(traits.rho),
@@ -186,7 +186,7 @@ impl Resolver<'_, '_> {
             ideal: self.point(&format!("{path}.ideal"), traits.ideal.as_deref().unwrap_or_default()),
             ideal_spread: number(traits.ideal_spread),
             trust: traits.trust.map(|trust| trust.0),
-            exit_threshold: filled(traits.exit_threshold),
+            exit_threshold: Law::distribution(traits.exit_threshold),
             omega: traits.omega.map_or(0.0, Ratio::value),
             pledge,
             tranches: self.tranches(&format!("{path}.tranches"), traits.tranches),
@@ -315,11 +315,6 @@ impl Resolver<'_, '_> {
         let message = format!("expected numbers {range}, found a distribution that can {fault}");
         self.error_with(path, message, "`uniform = [low, high]` keeps within its bounds");
     }
-}
-
-/// A law that says what people are like: `fill` has left none out.
-pub(super) fn filled(law: Option<Law>) -> Distribution {
-    law.map_or(Distribution::Fixed(0.0), |law| law.0)
 }
 
 /// Money from major units; what sums cannot hold is refused elsewhere.

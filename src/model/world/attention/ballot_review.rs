@@ -4,8 +4,8 @@
 use crate::reuse::Reuse;
 use crate::world::World;
 use crate::world::attention::readers::{Act, Marks, Readers};
-use crate::world::decisions::proposal_state::{ProposalState, Slot};
 use crate::world::decisions::stage_state::StageState;
+use crate::world::decisions::{proposal_state::ProposalState, slot::Slot};
 use folkmoot_base::rules::Asks;
 use folkmoot_base::units::{BodyId, PartyId, Ticks};
 

@@ -9,7 +9,7 @@
 use crate::event::Event;
 use crate::world::attention::readers::Marks;
 use crate::world::attention::reading::JudgementContext;
-use crate::world::decisions::proposal_state::Slot;
+use crate::world::decisions::slot::Slot;
 use crate::world::{View, World};
 use folkmoot_base::dice::{Key, Purpose};
 use folkmoot_base::rules::Asks;

@@ -7,7 +7,7 @@ use crate::event::Event;
 use crate::world::World;
 use crate::world::attention::read_schedule::{ReadSchedule, TOGETHER, some_at_a_time};
 use crate::world::attention::readers::{Marks, Readers};
-use crate::world::decisions::proposal_state::Slot;
+use crate::world::decisions::slot::Slot;
 use folkmoot_base::dice::Purpose;
 use folkmoot_base::math;
 use folkmoot_base::units::{PartyId, Tick};

@@ -8,7 +8,7 @@ use crate::scenario::Meetings;
 use crate::world::World;
 use crate::world::attention::readers::Marks;
 use crate::world::attention::reading::JudgementContext;
-use crate::world::decisions::proposal_state::Slot;
+use crate::world::decisions::slot::Slot;
 use folkmoot_base::dice::{Key, Purpose};
 use folkmoot_base::units::{BodyId, PartyId};
 

@@ -11,7 +11,7 @@
 //! ```
 
 use crate::reuse::Reuse;
-use crate::world::decisions::proposal_state::Slot;
+use crate::world::decisions::slot::Slot;
 use folkmoot_base::units::{PartyId, ProposalId, Tick};
 use std::ops::Range;
 

@@ -4,10 +4,9 @@
 //! who may still act, who took part, whose weight it was. Each such step is one walk over one narrow column.
 
 use crate::reuse::refilled;
-use crate::scenario::Scenario;
-use crate::world::attention::reading::keeps_luck;
+use crate::scenario::{Group, Scenario};
 use crate::world::attention::reading_queue::{Paper, ReadingQueue};
-use crate::world::decisions::proposal_state::Slot;
+use crate::world::decisions::slot::Slot;
 use folkmoot_base::math;
 use folkmoot_base::units::PartyId;
 use std::mem::take;
@@ -220,4 +219,13 @@ impl Readers {
             reading_queue.take(party, slot).expect("what is queued lies on the desk");
         }
     }
+}
+
+/// Groups of more than these have their errors of judgement drawn together, others one by one when somebody has read: the numbers
+/// are the same.
+const FEW: u32 = 8;
+
+/// Whether the errors of a group's members are drawn together and kept with the proposal.
+pub(in crate::world) fn keeps_luck(group: &Group) -> bool {
+    !group.alone && group.count > FEW
 }

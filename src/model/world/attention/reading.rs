@@ -7,25 +7,16 @@
 #![doc = include_str!("../../odd/attention.md")]
 
 use crate::event::Event;
-use crate::scenario::{Group, Scenario};
+use crate::scenario::Scenario;
 use crate::world::attention::read_schedule::{Bench, some_at_a_time};
-use crate::world::attention::readers::Marks;
+use crate::world::attention::readers::{Marks, keeps_luck};
 use crate::world::attention::reading_queue::Paper;
-use crate::world::decisions::proposal_state::{ProposalState, Slot};
+use crate::world::decisions::{proposal_state::ProposalState, slot::Slot};
 use crate::world::{Parties, Proposals, World};
 use folkmoot_base::dice::{Dice, Purpose};
 use folkmoot_base::math;
 use folkmoot_base::units::{PartyId, Tick};
 use std::ops::Range;
-
-/// Groups of more than these have their errors of judgement drawn together, others one by one when somebody has read: the numbers
-/// are the same.
-const FEW: u32 = 8;
-
-/// Whether the errors of a group's members are drawn together and kept with the proposal.
-pub(in crate::world) fn keeps_luck(group: &Group) -> bool {
-    !group.alone && group.count > FEW
-}
 
 /// What follows from having read a proposal, and from nothing else.
 pub(in crate::world) struct JudgementContext<'w> {

@@ -14,7 +14,7 @@
 
 use crate::reuse::{emptied, emptied_each};
 use crate::world::attention::read_schedule::ReadSchedule;
-use crate::world::decisions::proposal_state::Slot;
+use crate::world::decisions::slot::Slot;
 use folkmoot_base::units::{PartyId, ProposalId};
 
 /// One unread item.

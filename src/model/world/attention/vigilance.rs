@@ -8,7 +8,7 @@
 use crate::event::Event;
 use crate::reuse::reusable;
 use crate::scenario::{BodyKind, Pays, Scenario, Source};
-use crate::world::decisions::proposal_state::Slot;
+use crate::world::decisions::slot::Slot;
 use crate::world::decisions::stage_state::StageState;
 use crate::world::{Parties, World};
 use folkmoot_base::units::{BodyId, Money, PartyId, ProposalId, share_of};

@@ -3,7 +3,7 @@
 use crate::reuse::Reuse;
 use crate::world::World;
 use crate::world::attention::readers::Act;
-use crate::world::decisions::proposal_state::Slot;
+use crate::world::decisions::slot::Slot;
 use folkmoot_base::units::{PartyId, Weight};
 
 /// The last proposal of a kind that was lifted in a stage: its approval, and whose that is.

@@ -3,7 +3,7 @@
 use crate::scenario::Scenario;
 use crate::world::World;
 use crate::world::attention::readers::Act;
-use crate::world::decisions::proposal_state::{ProposalState, Slot};
+use crate::world::decisions::{proposal_state::ProposalState, slot::Slot};
 use folkmoot_base::rules::choice::{Choice, Slate};
 use folkmoot_base::rules::round::{Request, Table};
 use folkmoot_base::rules::{Mechanism, Round, Rule};

@@ -3,7 +3,7 @@
 use crate::event::Event;
 use crate::world::World;
 use crate::world::attention::readers::{Act, Marks};
-use crate::world::decisions::proposal_state::Slot;
+use crate::world::decisions::slot::Slot;
 use folkmoot_base::rules::choice::{Choice, Mark, Slate};
 use folkmoot_base::units::{PartyId, Weight};
 

@@ -4,7 +4,7 @@ use crate::event::Event;
 use crate::reuse::reusable;
 use crate::world::World;
 use crate::world::attention::readers::{Act, Marks};
-use crate::world::decisions::proposal_state::{ProposalState, Slot};
+use crate::world::decisions::{proposal_state::ProposalState, slot::Slot};
 use folkmoot_base::rules::Ending;
 use folkmoot_base::rules::dispute::jury::{self, Jury};
 use folkmoot_base::units::{Money, PartyId, ProposalId};

@@ -7,7 +7,7 @@ use crate::reuse::reusable;
 use crate::world::World;
 use crate::world::attention::readers::{Act, Marks};
 use crate::world::attention::reading::JudgementContext;
-use crate::world::decisions::proposal_state::{ProposalState, Slot};
+use crate::world::decisions::{proposal_state::ProposalState, slot::Slot};
 use folkmoot_base::rules::optimistic::Ground;
 use folkmoot_base::rules::route::{Judge, Stage};
 use folkmoot_base::rules::{Asks, objection};

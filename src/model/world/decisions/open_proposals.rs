@@ -2,7 +2,7 @@
 
 use crate::reuse::emptied;
 use crate::world::World;
-use crate::world::decisions::proposal_state::{ProposalState, Slot};
+use crate::world::decisions::{proposal_state::ProposalState, slot::Slot};
 use folkmoot_base::units::ProposalId;
 
 /// The slots that are in use, and those that are not.

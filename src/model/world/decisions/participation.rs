@@ -4,7 +4,7 @@ use crate::event::Event;
 use crate::reuse::Reuse;
 use crate::world::World;
 use crate::world::attention::readers::{Act, Marks, Readers};
-use crate::world::decisions::proposal_state::Slot;
+use crate::world::decisions::slot::Slot;
 use crate::world::decisions::stage_state::StageState;
 use folkmoot_base::rules::route::Stage;
 use folkmoot_base::rules::{Asks, Count, Side, Verdict, turnout};

@@ -7,8 +7,8 @@
 use crate::event::Event;
 use crate::world::World;
 use crate::world::attention::readers::{Act, Marks, Readers};
-use crate::world::decisions::proposal_state::{ProposalState, Slot};
 use crate::world::decisions::stage_state::NO_RUN;
+use crate::world::decisions::{proposal_state::ProposalState, slot::Slot};
 use folkmoot_base::rules::route::{self, Ending, Judge, Stage, Step};
 use folkmoot_base::rules::{Asks, Count, Facts, GroupFacts, Side};
 use folkmoot_base::units::{BodyId, GroupId, PartyId, Ticks, Weight};

@@ -6,17 +6,6 @@ use crate::world::decisions::stage_state::StageState;
 use folkmoot_base::units::{BodyId, PartyId, ProposalId};
 use std::sync::Arc;
 
-/// The place of an open proposal in the tables of open proposals. Slots are used again.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Slot(pub u32);
-
-impl Slot {
-    /// Its row.
-    pub fn idx(self) -> usize {
-        self.0 as usize
-    }
-}
-
 /// An open proposal.
 #[derive(Clone, Debug)]
 pub(in crate::world) struct ProposalState {

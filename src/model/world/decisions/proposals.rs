@@ -2,7 +2,7 @@
 
 use crate::event::Outcome;
 use crate::world::columns::columns;
-use crate::world::decisions::proposal_state::Slot;
+use crate::world::decisions::slot::Slot;
 use folkmoot_base::dice::Lineage;
 use folkmoot_base::units::{Money, PartyId, Point, SourceId, Tick};
 

@@ -5,8 +5,8 @@
 use crate::event::{Event, Outcome};
 use crate::world::World;
 use crate::world::attention::readers::Act;
-use crate::world::decisions::proposal_state::{ProposalState, Slot};
 use crate::world::decisions::stage_state::{StageState, end_of};
+use crate::world::decisions::{proposal_state::ProposalState, slot::Slot};
 use folkmoot_base::rules::route::{self, Ending, Stage, Step};
 use folkmoot_base::rules::{Asks, Facts, GroupFacts, Mechanism, Memory, Setting};
 use folkmoot_base::units::{ProposalId, SourceId, StageId, Tick, Ticks};

@@ -4,7 +4,7 @@ use crate::event::Event;
 use crate::scenario::has_deadline;
 use crate::world::World;
 use crate::world::attention::readers::{Act, Marks, Readers};
-use crate::world::decisions::proposal_state::{ProposalState, Slot};
+use crate::world::decisions::{proposal_state::ProposalState, slot::Slot};
 use crate::world::money::stakes::On;
 use folkmoot_base::rules::route::Stage;
 use folkmoot_base::rules::{Asks, Mechanism};

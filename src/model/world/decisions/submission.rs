@@ -7,7 +7,7 @@ use crate::scenario::{MOST_MONEY, Scenario, Source};
 use crate::world::World;
 use crate::world::attention::reading::JudgementContext;
 use crate::world::attention::vigilance::InitialScrutiny;
-use crate::world::decisions::proposal_state::Slot;
+use crate::world::decisions::slot::Slot;
 use folkmoot_base::dice::{Dice, Key, Lineage, Purpose, Stream, axes};
 use folkmoot_base::math;
 use folkmoot_base::units::{MAX_AXES, Money, PartyId, Point, ProposalId, SourceId, Tick};

@@ -10,7 +10,7 @@ use crate::reuse::emptied_each;
 use crate::scenario::{Group, Scenario};
 use crate::world::World;
 use crate::world::attention::readers::{Act, Marks};
-use crate::world::decisions::proposal_state::Slot;
+use crate::world::decisions::slot::Slot;
 use crate::world::decisions::stage_state::Mandate;
 use folkmoot_base::dice::{Dice, Key, Purpose, Stream};
 use folkmoot_base::rules::delegation::liquid::{self, Passing};

@@ -7,8 +7,8 @@
 use crate::event::Event;
 use crate::world::World;
 use crate::world::attention::readers::Marks;
-use crate::world::decisions::proposal_state::Slot;
-use crate::world::members::seats::SeatRun;
+use crate::world::decisions::slot::Slot;
+use crate::world::members::seat_run::SeatRun;
 use folkmoot_base::dice::Purpose;
 use folkmoot_base::rules::route::Stage;
 use folkmoot_base::rules::{GroupFacts, Side};

@@ -4,7 +4,7 @@ use crate::event::Event;
 use crate::reuse::{Reuse, emptied_each};
 use crate::scenario::Scenario;
 use crate::world::World;
-use crate::world::decisions::proposal_state::Slot;
+use crate::world::decisions::slot::Slot;
 use folkmoot_base::rules::election::{self, Election};
 use folkmoot_base::units::{BodyId, PartyId, Tick};
 

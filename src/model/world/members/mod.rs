@@ -10,5 +10,6 @@ pub(super) mod parties;
 pub(super) mod protest;
 pub(super) mod reputation;
 pub(super) mod satisfaction;
+pub(super) mod seat_run;
 pub(super) mod seats;
 pub(super) mod weight_snapshots;

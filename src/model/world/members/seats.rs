@@ -3,43 +3,13 @@
 use crate::reuse::{Reuse, emptied_each};
 use crate::scenario::{Group, Scenario};
 use crate::world::Parties;
+use crate::world::members::seat_run::SeatRun;
 use crate::world::members::weight_snapshots::{WeightSnapshots, WeightTable};
 use folkmoot_base::rules::federation::{Federation, Party};
 use folkmoot_base::rules::weight::{Basis, Totals};
 use folkmoot_base::rules::{GroupFacts, Mechanism, Side, Weighting};
 use folkmoot_base::units::{BodyId, PartyId, SourceId, StageId, Weight};
-use std::ops::Range;
 use std::sync::Arc;
-
-/// Consecutive seats of a body whose holders are consecutive parties of one group.
-#[derive(Clone, Debug)]
-pub struct SeatRun {
-    /// The group's row.
-    pub group: usize,
-    /// First party.
-    pub first: PartyId,
-    /// Number of seats.
-    pub len: u32,
-    /// Seat number of the first party.
-    pub seat: u32,
-}
-
-impl SeatRun {
-    /// The parties of the run.
-    pub fn parties(&self) -> Range<usize> {
-        self.up_to(u32::MAX)
-    }
-
-    /// Its seats, each with its party.
-    fn chairs(&self) -> impl Iterator<Item = (u32, usize)> + Clone + '_ {
-        (self.seat..).zip(self.parties())
-    }
-
-    /// The parties of the run whose seats are among the first `seats` of the body.
-    pub fn up_to(&self, seats: u32) -> Range<usize> {
-        self.first.idx()..(self.first.0 + self.len.min(seats.saturating_sub(self.seat))) as usize
-    }
-}
 
 /// A stage as it applies to the proposals of one source.
 #[derive(Clone, Debug)]

@@ -1,7 +1,7 @@
 //! Snapshots of voting weight in a stage. Proposals that enter the stage share the latest one; later changes in holdings affect
 //! only later proposals.
 
-use crate::world::members::seats::SeatRun;
+use crate::world::members::seat_run::SeatRun;
 use folkmoot_base::units::Weight;
 use std::ops::{Index, Range};
 use std::sync::Arc;

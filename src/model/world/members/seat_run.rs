@@ -1,0 +1,34 @@
+//! A range of consecutive seats that consecutive members of one group hold.
+
+use folkmoot_base::units::PartyId;
+use std::ops::Range;
+
+/// Consecutive seats of a body whose holders are consecutive parties of one group.
+#[derive(Clone, Debug)]
+pub struct SeatRun {
+    /// The group's row.
+    pub group: usize,
+    /// First party.
+    pub first: PartyId,
+    /// Number of seats.
+    pub len: u32,
+    /// Seat number of the first party.
+    pub seat: u32,
+}
+
+impl SeatRun {
+    /// The parties of the run.
+    pub fn parties(&self) -> Range<usize> {
+        self.up_to(u32::MAX)
+    }
+
+    /// Its seats, each with its party.
+    pub(super) fn chairs(&self) -> impl Iterator<Item = (u32, usize)> + Clone + '_ {
+        (self.seat..).zip(self.parties())
+    }
+
+    /// The parties of the run whose seats are among the first `seats` of the body.
+    pub fn up_to(&self, seats: u32) -> Range<usize> {
+        self.first.idx()..(self.first.0 + self.len.min(seats.saturating_sub(self.seat))) as usize
+    }
+}
