@@ -3,7 +3,7 @@
 use super::VectorError;
 use super::exact::{Signed, long};
 use super::input::Input;
-use super::kinds::Kind;
+use super::kind::Kind;
 use folkmoot_base::power::{self, Fraction};
 use folkmoot_base::theory::{bank, bribes, cascade, influence, opinions, volunteers};
 use folkmoot_base::units::{Ratio, common_measure};

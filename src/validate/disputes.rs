@@ -3,7 +3,7 @@
 use super::VectorError;
 use super::exact::{gain, long};
 use super::input::{Input, Names};
-use super::kinds::Kind;
+use super::kind::Kind;
 use super::live::ticks;
 use folkmoot_base::power::Fraction;
 use folkmoot_base::rules::dispute::bonds::{self, Answer};

@@ -2,7 +2,7 @@
 
 use super::VectorError;
 use super::input::Input;
-use super::kinds::Kind;
+use super::kind::Kind;
 use folkmoot_base::rules::dual_governance::machine::Machine;
 use folkmoot_base::rules::dual_governance::{Config, WHOLE};
 use serde_json::{Value, json};

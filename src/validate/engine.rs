@@ -2,7 +2,7 @@
 
 use super::VectorError;
 use super::input::Input;
-use super::kinds::Kind;
+use super::kind::Kind;
 use super::simulation;
 use folkmoot_base::math;
 use folkmoot_base::theory::active_vote::{self, Voter};

@@ -5,7 +5,7 @@ use super::VectorError;
 use super::accounts::Accounts;
 use super::exact::long;
 use super::input::Input;
-use super::kinds::Kind;
+use super::kind::Kind;
 use super::live::{self, ticks};
 use super::narrow;
 use super::trace::Trace;

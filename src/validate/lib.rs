@@ -40,6 +40,7 @@ mod engine;
 mod exact;
 mod governor;
 mod input;
+mod kind;
 mod kinds;
 mod live;
 mod mechanisms;
@@ -53,12 +54,12 @@ mod tally;
 mod trace;
 mod veto;
 
-pub use kinds::Basis;
+pub use kind::Basis;
 pub use read::{Tolerance, Vector, read};
 pub use simulation::{Observation, Plan};
 
 use input::Input;
-use kinds::Kind;
+use kind::Kind;
 use rayon::iter::{IntoParallelIterator, ParallelIterator};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;

@@ -3,7 +3,7 @@
 use super::VectorError;
 use super::exact::long;
 use super::input::Input;
-use super::kinds::Kind;
+use super::kind::Kind;
 use super::{live, narrow};
 use folkmoot_base::power::{BigUint, Fraction};
 use folkmoot_base::rules::delegation::liquid::follow;

@@ -2,7 +2,7 @@
 
 use super::VectorError;
 use super::input::{Input, Names};
-use super::kinds::Kind;
+use super::kind::Kind;
 use folkmoot_base::theory::conviction::{self, Pool};
 use folkmoot_base::theory::quadratic_funding::{self, Gifts};
 use serde_json::{Value, json};

@@ -3,7 +3,7 @@
 use super::VectorError;
 use super::compare::Loose;
 use super::input::Input;
-use super::kinds::Kind;
+use super::kind::Kind;
 use folkmoot_base::power::{self, Banzhaf, BigUint, Concentration, Estimate, Fraction, Game, Listed, Shapley, Tier, Tiered};
 use serde_json::{Map, Value, json};
 

@@ -4,7 +4,7 @@ use super::VectorError;
 use super::compare::Loose;
 use super::exact::long;
 use super::input::Input;
-use super::kinds::Kind;
+use super::kind::Kind;
 use super::{live, narrow, snapshot};
 use folkmoot_base::math;
 use folkmoot_base::rules::deadline::Early;
