@@ -1,6 +1,5 @@
 //! The data for scenario discovery: points with their inputs and counts of runs and cases.
 
-use super::proof::order_of;
 use folkmoot_base::dice::{Dice, Key, Purpose};
 use folkmoot_base::stats::Crossing;
 use std::ops::Add;
@@ -138,4 +137,13 @@ pub(super) mod tests {
             crossing: Crossing::default(),
         }
     }
+}
+
+/// A random order of `n` things.
+pub fn order_of(n: usize, dice: &Dice, what: &str, number: u64) -> Vec<usize> {
+    let mut keys = vec![0.0; n];
+    dice.fill(Purpose::Resample, Key::of(what).nth(number), Key::NONE, &mut keys);
+    let mut order: Vec<usize> = (0..n).collect();
+    order.sort_by(|&a, &b| keys[a].total_cmp(&keys[b]).then(a.cmp(&b)));
+    order
 }

@@ -1,10 +1,10 @@
 //! The complete PRIM search: holds out points, then selects, prunes and tests one box after another.
 
 use super::bounds::Bounds;
-use super::cases::{CaseCount, Cases};
+use super::cases::{CaseCount, Cases, order_of};
 use super::choose::{Criterion, choose};
 use super::order::Ranks;
-use super::proof::{Restriction, order_of, restrictions, search_p};
+use super::proof::{Restriction, restrictions, search_p};
 use super::trajectory::{Patience, Step, Whole, walk};
 use folkmoot_base::dice::Dice;
 use folkmoot_base::stats::{Interval, jackknife, proportion};

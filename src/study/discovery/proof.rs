@@ -5,7 +5,7 @@ use super::cases::{CaseCount, Cases};
 use super::choose::excess;
 use super::order::Ranks;
 use super::trajectory::{Patience, Step, walk};
-use folkmoot_base::dice::{Dice, Key, Purpose};
+use folkmoot_base::dice::Dice;
 use folkmoot_base::theory::binomial;
 use rayon::prelude::*;
 
@@ -64,15 +64,6 @@ fn shuffled_p(cases: &Cases, near: &[usize], bounds: &Bounds, seen: f64, dice: &
 pub fn share(shuffles: u64, comes_up: impl Fn(u64) -> bool + Sync) -> f64 {
     let times = (0..shuffles).into_par_iter().filter(|shuffle| comes_up(*shuffle)).count();
     (1 + times) as f64 / (shuffles + 1) as f64
-}
-
-/// A random order of `n` things.
-pub fn order_of(n: usize, dice: &Dice, what: &str, number: u64) -> Vec<usize> {
-    let mut keys = vec![0.0; n];
-    dice.fill(Purpose::Resample, Key::of(what).nth(number), Key::NONE, &mut keys);
-    let mut order: Vec<usize> = (0..n).collect();
-    order.sort_by(|&a, &b| keys[a].total_cmp(&keys[b]).then(a.cmp(&b)));
-    order
 }
 
 /// The share of shuffles of what came out of the open points in which a search finds a box that stands out as much as the best of these

@@ -4,6 +4,7 @@
 
 pub mod answers;
 pub mod brief;
+mod drawing;
 mod finish;
 mod picture;
 #[cfg(feature = "plots")]
@@ -12,8 +13,9 @@ mod plots;
 pub mod survey;
 pub mod sweep;
 
+pub use drawing::Drawing;
 pub use finish::finish;
 pub use picture::{
-    Bar, BarEnd, Beside, Chart, Dot, Drawing, Effect, Head, Influence, Peel, Picture, Plane, Ranking, Region, Side, Spot, Track,
+    Bar, BarEnd, Beside, Chart, Dot, Effect, Head, Influence, Peel, Picture, Plane, Ranking, Region, Side, Spot, Track,
 };
 pub use plots::Plots;

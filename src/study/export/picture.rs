@@ -1,6 +1,5 @@
 //! The data for plots that a user requests.
 
-use crate::error::Error;
 use folkmoot_base::power::Estimate;
 
 /// What stands above and below every picture of a folder.
@@ -213,54 +212,4 @@ pub struct Spot {
     pub share: f64,
     /// Whether it lies within the other limits of the box.
     pub inside: bool,
-}
-
-/// A picture as SVG.
-#[derive(Clone, Debug)]
-pub struct Drawing(pub(in crate::export) String);
-
-impl Picture<'_> {
-    /// Draws it.
-    ///
-    /// # Errors
-    /// When it cannot be drawn, or pictures were left out of this build.
-    pub fn draw(&self) -> Result<Drawing, Error> {
-        #[cfg(feature = "plots")]
-        let drawn = super::plot::draw(self).map(Drawing);
-        #[cfg(not(feature = "plots"))]
-        let drawn = Err(without_pictures());
-        drawn
-    }
-}
-
-impl Drawing {
-    /// What it shows, in words.
-    pub fn title(&self) -> String {
-        let inside = self.0.split_once("<title>").and_then(|(_, rest)| rest.split_once("</title>"));
-        let text = inside.map_or("", |(title, _)| title);
-        text.replace("&lt;", "<").replace("&gt;", ">").replace("&amp;", "&")
-    }
-
-    /// As SVG.
-    pub fn svg(&self) -> Vec<u8> {
-        self.0.clone().into_bytes()
-    }
-
-    /// As PNG.
-    ///
-    /// # Errors
-    /// As [`Picture::draw`].
-    pub fn png(&self) -> Result<Vec<u8>, Error> {
-        #[cfg(feature = "plots")]
-        let dots = super::plot::png(&self.0);
-        #[cfg(not(feature = "plots"))]
-        let dots = Err(without_pictures());
-        dots
-    }
-}
-
-#[cfg(not(feature = "plots"))]
-pub(in crate::export) fn without_pictures() -> Error {
-    let hint = "build it without `--no-default-features`, or leave out `--out`";
-    crate::error::refusal("this build of folkmoot".as_ref(), "no support for plots", "the feature `plots`", hint)
 }

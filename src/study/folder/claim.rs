@@ -11,11 +11,11 @@
 //! Starting over first records what will be run; only once that is on disk are old results removed, and only files that Folkmoot
 //! wrote (see `owned_files`). The folder itself may be a link, but no link inside it is followed.
 
-use super::earlier::EARLIER;
 use super::lock::Lock;
-use super::manifest::{MANIFEST, Manifest, State};
+use super::manifest::{Manifest, State};
+use super::names::{BLOCKS, EARLIER, MANIFEST, RUNS, SIDECAR};
 use super::owned_files::{self, DERIVED, Hashes, OTHERS};
-use super::{CHECKPOINT, STAGES, SUMMARY, WITHOUT, atomic, rows};
+use super::{CHECKPOINT, STAGES, SUMMARY, WITHOUT, atomic};
 use crate::error::{Error, refusal};
 use crate::runs::{Identity, identity};
 use std::fs::{self, File};
@@ -72,7 +72,7 @@ impl Folder {
         let Some(manifest) = manifest else { return Ok(Claim::Start(folder)) };
         refuse_others(path, &manifest, identity, replicates)?;
         if manifest.status == State::Complete && manifest.runs.total() == replicates && !manifest.is_to_go_on() {
-            folder.refuse_changed(!manifest.changed(path, &[rows::RUNS, STAGES, SUMMARY, WITHOUT])?.is_empty())?;
+            folder.refuse_changed(!manifest.changed(path, &[RUNS, STAGES, SUMMARY, WITHOUT])?.is_empty())?;
             return Ok(Claim::Done(folder, manifest));
         }
         // Finished results are made anew; pictures that somebody took away are not missed.
@@ -148,7 +148,7 @@ impl Folder {
     /// Whether nothing is lost with a file that is to be replaced.
     fn may_go(&self, name: &str) -> bool {
         let is_there = fs::symlink_metadata(self.path.join(name)).is_ok();
-        let is_ours = |before: &Manifest| OTHERS.contains(&name) || owned_files::is_ours(&self.path, before, name);
+        let is_ours = |before: &Manifest| OTHERS.contains(&name) || before.owns_file(&self.path, name);
         !is_there || self.before.as_ref().is_none_or(is_ours)
     }
 
@@ -201,9 +201,9 @@ impl Folder {
     /// # Errors
     /// When it cannot be read.
     pub fn hash_runs(&self) -> Result<(), Error> {
-        let path = self.path.join(rows::RUNS);
+        let path = self.path.join(RUNS);
         let hash = identity::sha256_of(&path).map_err(Error::io("read", &path))?;
-        self.hashes.lock().unwrap_or_else(PoisonError::into_inner).insert(rows::RUNS.to_owned(), hash);
+        self.hashes.lock().unwrap_or_else(PoisonError::into_inner).insert(RUNS.to_owned(), hash);
         Ok(())
     }
 
@@ -212,7 +212,7 @@ impl Folder {
     /// # Errors
     /// When the disk refuses.
     pub fn remove_sidecar(&self) -> Result<(), Error> {
-        [rows::SIDECAR, rows::BLOCKS, CHECKPOINT, EARLIER].iter().try_for_each(|name| atomic::remove(&self.path.join(name)))
+        [SIDECAR, BLOCKS, CHECKPOINT, EARLIER].iter().try_for_each(|name| atomic::remove(&self.path.join(name)))
     }
 
     /// Removes what was made from the results of a manifest, which are about to change.
@@ -220,7 +220,7 @@ impl Folder {
     /// # Errors
     /// When the disk refuses.
     pub fn remove_derived(&self, before: &Manifest) -> Result<(), Error> {
-        DERIVED.iter().filter(|name| owned_files::is_ours(&self.path, before, name)).try_for_each(|name| self.remove(name))
+        DERIVED.iter().filter(|name| before.owns_file(&self.path, name)).try_for_each(|name| self.remove(name))
     }
 
     /// Refuses to build upon files if they were changed.

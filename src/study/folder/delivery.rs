@@ -5,7 +5,8 @@
 
 use super::atomic;
 use super::claim::{Folder, PATIENCE};
-use super::manifest::{MANIFEST, Manifest};
+use super::manifest::Manifest;
+use super::names::MANIFEST;
 use super::owned_files::{self, Hashes};
 use crate::error::{Error, refusal};
 use crate::runs::identity;
@@ -55,7 +56,7 @@ pub fn leave(path: &Path, files: &[(impl AsRef<str>, Vec<u8>)], force: bool) -> 
             continue;
         }
         let is_ours = match &manifest {
-            Some(manifest) => owned_files::is_ours(path, manifest, name),
+            Some(manifest) => manifest.owns_file(path, name),
             None => owned_files::is_as_written(&place, alone.get(name)),
         };
         if bytes.is_empty() {

@@ -1,14 +1,12 @@
 //! Looks up, by run, the existing rows of a finished sweep that is being extended.
 
-use super::{Layout, atomic, journal, rows};
+use super::names::{EARLIER, RUNS};
+use super::{Layout, atomic, journal};
 use crate::error::{Error, refusal};
 use crate::runs::{Run, Status, run_id, seal};
 use std::fs::File;
 use std::io::{BufRead, BufReader, BufWriter, Seek, SeekFrom, Write};
 use std::path::{Path, PathBuf};
-
-/// The rows of a finished sweep while it is extended.
-pub const EARLIER: &str = "runs.earlier";
 
 /// Rows found in a file, by the hash of their run.
 pub struct Earlier {
@@ -59,7 +57,7 @@ impl Earlier {
     /// # Errors
     /// When those have other columns, or the disk refuses.
     pub fn keep(folder: &Path) -> Result<(), Error> {
-        let (rows, place) = (folder.join(rows::RUNS), folder.join(EARLIER));
+        let (rows, place) = (folder.join(RUNS), folder.join(EARLIER));
         let read = || Error::io("read", &rows);
         let mut reader = BufReader::new(File::open(&rows).map_err(read())?);
         let mut line = String::new();

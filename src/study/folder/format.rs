@@ -3,10 +3,11 @@
 //! A number is a DOUBLE, a count an INT64, all else a string; an empty cell is null. Row groups are bounded, so memory stays
 //! constant. The same table gives the same bytes.
 
-use super::{Folder, Manifest, POINTS, RAW, owned_files};
+use super::column_type::{Axes, Holds};
+use super::names::{OF_ONE_SCENARIO, TABLES};
+use super::{Folder, Manifest, POINTS, RAW};
 use crate::error::{Error, refusal};
 use crate::plan::Plan;
-use std::collections::BTreeMap;
 
 /// In which forms tables are written.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -17,26 +18,6 @@ pub enum Format {
     /// As Parquet too.
     Parquet,
 }
-
-/// What a column holds.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Holds {
-    /// Texts.
-    Text,
-    /// Whole numbers.
-    Whole,
-    /// Numbers.
-    Number,
-}
-
-/// Tables that have a Parquet copy, by their stem.
-pub const TABLES: [&str; 8] = ["design", "points", "runs", "series", "series_raw", "stages", "summary", "without"];
-
-/// Those among them that only the runs of one scenario have.
-pub const OF_ONE_SCENARIO: [&str; 2] = ["stages", "without"];
-
-/// The axes of a sweep, by what they hold; runs of one scenario have none.
-pub type Axes = BTreeMap<String, Holds>;
 
 /// What each axis of a plan holds, where its tables have Parquet copies at all: whole numbers, numbers, or texts if any point has one.
 pub fn axes_for(plan: &Plan, format: Format) -> Axes {
@@ -63,7 +44,7 @@ pub fn axes_for(plan: &Plan, format: Format) -> Axes {
 /// # Errors
 /// When this build does not write one of them.
 pub fn forms(folder: &Folder, before: &Manifest, (format, raw): (Format, bool)) -> Result<(Format, bool), Error> {
-    let has = |name: &str| folder.path().join(name).is_file() && owned_files::is_ours(folder.path(), before, name);
+    let has = |name: &str| folder.path().join(name).is_file() && before.owns_file(folder.path(), name);
     let format = if has("runs.parquet") { Format::Parquet } else { format };
     refuse(format).map(|()| (format, raw || has(RAW)))
 }

@@ -1,6 +1,6 @@
 //! `manifest.json`: what was run, its inputs, its progress, and the hash of every other file in the folder.
 
-use super::columns::TIMING;
+use super::names::{MANIFEST, TIMING};
 use super::owned_files::{self, Hashes};
 use super::version::{self, FORMAT_VERSION};
 use super::{Folder, atomic};
@@ -12,9 +12,6 @@ use serde::{Deserialize, Serialize, Serializer};
 use std::io::ErrorKind;
 use std::path::Path;
 use std::sync::OnceLock;
-
-/// The file's name.
-pub const MANIFEST: &str = "manifest.json";
 
 /// Who says so in a manifest of ours.
 const MADE_BY: &str = "folkmoot";
@@ -294,6 +291,20 @@ impl Manifest {
         folder.write(TIMING, self.timing().as_bytes())?;
         self.write(folder.path())?;
         if complete && !self.undrawn { folder.remove_sidecar() } else { Ok(()) }
+    }
+
+    /// Whether the file of this name is as Folkmoot wrote it; see [`owned_files`]. Links are never written or followed.
+    pub(super) fn owns_file(&self, folder: &Path, name: &str) -> bool {
+        let path = folder.join(name);
+        if owned_files::is_beyond_link(folder, name) || atomic::is_link(&path) {
+            return false;
+        }
+        let known = || owned_files::results(self.sweep.is_some()).any(|known| known == name);
+        match &self.files {
+            None => known() || owned_files::DERIVED.iter().any(|known| known == name),
+            Some(_) if self.status != State::Complete && known() => true,
+            Some(files) => owned_files::is_as_written(&path, files.get(name)),
+        }
     }
 
     /// Whether all that the results consist of is as it was written.

@@ -17,6 +17,7 @@ mod atomic;
 mod blocks;
 mod checkpoint;
 mod claim;
+mod column_type;
 pub(crate) mod columns;
 mod delivery;
 mod earlier;
@@ -45,22 +46,26 @@ mod version;
 pub use atomic::{refuse_old, write_new};
 pub use checkpoint::{Checkpoint, Subject};
 pub use claim::{Claim, Folder, Mode, SHARDS, refuse_more};
+pub use column_type::{Axes, Holds};
 pub use columns::{
-    COLUMNS, OF_BOXES, OF_PEELING, column_names, columns, columns_of_sweep, direction, direction_of, range, unit, unit_of, when,
+    OF_BOXES, OF_PEELING, column_names, columns, columns_of_sweep, direction, direction_of, range, unit, unit_of, when,
 };
 #[doc(hidden)]
 pub use delivery::withdraw;
 pub use delivery::{Delivery, WRITTEN, leave, refuse_results};
 pub use earlier::{Earlier, Lookup};
 pub use file_stems::stems;
-pub use format::{Axes, Format, Holds, add_parquet, axes_for, forms, refuse as refuse_format, write_parquet};
+pub use format::{Format, add_parquet, axes_for, forms, refuse as refuse_format, write_parquet};
 pub use layout::{Entries, Entry, Layout, Stem};
-pub use manifest::{BUILD, Build, Counts, MANIFEST, Manifest, Part, State, SweepNote};
-pub use names::{CHECKPOINT, CONTRASTS, Kind, POINTS, SEED, SENSITIVITY, SETTINGS, STAGES, SUMMARY, WITHOUT};
+pub use manifest::{BUILD, Build, Counts, Manifest, Part, State, SweepNote};
+pub use names::{
+    CHECKPOINT, COLUMNS, CONTRASTS, Kind, MANIFEST, POINTS, RAW, RUNS, SEED, SENSITIVITY, SERIES, SETTINGS, STAGES, SUMMARY,
+    WITHOUT,
+};
 pub use number::cell;
-pub use raw::{RAW, header as raw_header, refuse_missing as refuse_missing_raw};
-pub use rows::{RUNS, Rows};
-pub use series::{Date, SERIES};
+pub use raw::{header as raw_header, refuse_missing as refuse_missing_raw};
+pub use rows::Rows;
+pub use series::Date;
 pub use summary::{Finding, LEVEL, Statistics, known, read_back};
 pub use table::csv as csv_table;
 pub(crate) use table::csv_cell;

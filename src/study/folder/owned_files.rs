@@ -4,11 +4,8 @@
 //! is never removed, only renamed if its name is needed ([`super::atomic::set_aside`]). For unfinished results, and for versions
 //! that kept no hashes, names decide.
 
-use super::columns::{COLUMNS, TIMING};
-use super::earlier::EARLIER;
-use super::format::{OF_ONE_SCENARIO, TABLES};
-use super::manifest::{MANIFEST, Manifest, State};
-use super::{CHECKPOINT, CONTRASTS, Kind, SENSITIVITY, SETTINGS, atomic, rows};
+use super::names::{BLOCKS, COLUMNS, EARLIER, MANIFEST, OF_ONE_SCENARIO, SIDECAR, TABLES, TIMING};
+use super::{CHECKPOINT, CONTRASTS, Kind, SENSITIVITY, SETTINGS, atomic};
 use crate::error::{Error, refusal};
 use crate::runs::identity;
 use std::collections::BTreeMap;
@@ -44,7 +41,7 @@ fn sorted<'n>(files: impl IntoIterator<Item = String>, pictures: impl IntoIterat
 }
 
 /// Files that depend on the machine or do not last.
-pub const OTHERS: [&str; 6] = [MANIFEST, TIMING, rows::BLOCKS, rows::SIDECAR, EARLIER, CHECKPOINT];
+pub const OTHERS: [&str; 6] = [MANIFEST, TIMING, BLOCKS, SIDECAR, EARLIER, CHECKPOINT];
 
 /// All files that belong into a result folder.
 pub fn names() -> impl Iterator<Item = &'static str> {
@@ -64,20 +61,6 @@ pub fn results(of_sweep: bool) -> impl Iterator<Item = &'static str> {
         let is_of_sweep = SWEEP.contains(&stem);
         if of_sweep { is_of_sweep || !(name.starts_with("plots/") || OF_ONE_SCENARIO.contains(&stem)) } else { !is_of_sweep }
     })
-}
-
-/// Whether the file of this name is as we wrote it; see the module. We write no links, and none is followed.
-pub fn is_ours(folder: &Path, manifest: &Manifest, name: &str) -> bool {
-    let path = folder.join(name);
-    if is_beyond_link(folder, name) || atomic::is_link(&path) {
-        return false;
-    }
-    let known = || results(manifest.sweep.is_some()).any(|known| known == name);
-    match &manifest.files {
-        None => known() || DERIVED.iter().any(|known| known == name),
-        Some(_) if manifest.status != State::Complete && known() => true,
-        Some(files) => is_as_written(&path, files.get(name)),
-    }
 }
 
 /// Whether a file still has the hash that it was written with, if that is known. A link has none.

@@ -3,7 +3,7 @@
 //! # Why
 //! Numbers are not dictionary-encoded: nearly all are distinct, and abandoning a dictionary halfway is slower.
 
-use super::format::{Axes, Holds};
+use super::column_type::{Axes, Holds};
 use crate::error::Error;
 use ::parquet::basic::{Compression, LogicalType, Repetition, Type as Physical};
 use ::parquet::data_type::{ByteArray, ByteArrayType, DataType, DoubleType, Int64Type};

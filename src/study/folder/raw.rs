@@ -4,6 +4,7 @@
 //! only `--series raw` does: it may be a hundred times as long as `runs.csv`, and take longer than the runs.
 
 use super::layout::Layout;
+use super::names::RAW;
 use super::number::{cell, push_cell};
 use super::{Folder, RUNS, Rows};
 use crate::error::{Error, refusal};
@@ -12,9 +13,6 @@ use rayon::prelude::*;
 use std::fs::File;
 use std::io::{BufRead, BufReader, BufWriter, Write};
 use std::path::Path;
-
-/// The table.
-pub const RAW: &str = "series_raw.csv";
 
 /// Its first line.
 pub fn header(layout: &Layout) -> String {

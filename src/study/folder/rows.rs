@@ -10,6 +10,7 @@ use super::blocks::{Blocks, laid_down};
 use super::journal;
 use super::layout::{Entries, Entry, Layout};
 use super::manifest::Counts;
+use super::names::{BLOCKS, RUNS, SIDECAR};
 use super::tail::Tail;
 use crate::error::Error;
 use crate::runs::Run;
@@ -17,13 +18,6 @@ use std::fs::File;
 use std::io::{self, BufReader, Read};
 use std::ops::Range;
 use std::path::Path;
-
-/// The table of runs.
-pub const RUNS: &str = "runs.csv";
-/// The latest rows as the tables of the end are made of them; gone once they are there.
-pub const SIDECAR: &str = "runs.partial";
-/// The rows before.
-pub const BLOCKS: &str = "runs.blocks";
 
 /// Values held in memory at once while the tables of the end are made: 1 MB, or one column for each that is asked for.
 const VALUES_AT_ONCE: usize = 1 << 17;

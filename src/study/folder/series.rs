@@ -8,9 +8,6 @@ use folkmoot_base::stats;
 use rayon::ThreadPool;
 use rayon::prelude::*;
 
-/// The table.
-pub const SERIES: &str = "series.csv";
-
 /// The quantiles of a spread.
 pub const QUANTILES: [f64; 5] = [0.05, 0.25, 0.5, 0.75, 0.95];
 

@@ -5,11 +5,10 @@
 //! baseline = { "review.optimistic.window" = "72 hours", seats = 2 } # paths of levers, or ends of them
 //! ```
 
-use super::axis::{Value, value};
 use super::file::Experiment;
 use super::named;
-use super::points::Point;
-use folkmoot_model::scenario::{Document, Node, Problem, Problems, entries, quantity};
+use super::point::Point;
+use folkmoot_model::scenario::{Problem, Problems, quantity};
 use std::ops::Range;
 
 /// What is wanted.
@@ -21,21 +20,6 @@ pub struct Analysis {
     pub baseline: Vec<(usize, String)>,
     /// Whether the design is one that tells what outcomes depend on.
     pub depends: bool,
-}
-
-/// The setting of the levers under a key, as it stands in the file.
-pub type Mention = Vec<(String, Range<usize>, Value)>;
-
-/// Reads a table of paths and values.
-///
-/// # Errors
-/// When it is no table.
-pub fn said(document: &Document, node: &Node) -> Result<Mention, Problems> {
-    if node.get_ref().as_table().is_none_or(|table| table.is_empty()) {
-        let problem = document.problem(Some(node.span()), "expected a table of levers and their values");
-        return Err(problem.hint("for example `baseline = { window = \"72 hours\" }`").into());
-    }
-    entries(node).map(|(key, node)| Ok((key.get_ref().to_string(), key.span(), value(document, node)?))).collect()
 }
 
 /// What is wanted of these points.

@@ -9,44 +9,12 @@
 //! ```
 
 use super::between::{self, Between};
-use folkmoot_model::scenario::{Distribution, Document, Law, NONE, Node, Number, Positive, Problems, quantity};
+use super::named;
+use super::value::{Form, Value, at, rounded, stepped, value};
+use folkmoot_model::scenario::{Distribution, Document, Law, Node, Number, Positive, Problems, number, quantity};
 use serde::Deserialize;
 use std::ops::Range;
 use toml::de::{DeTable, DeValue, ValueDeserializer};
-
-/// One value of an axis.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Value {
-    /// As the scenario file would say it, in TOML.
-    pub text: String,
-    /// Where the experiment says so; `None` for what it does not spell out.
-    pub span: Option<Range<usize>>,
-}
-
-impl Value {
-    /// The value as tables show it, on one line: a text without its quotes, unless it has line feeds or other controls.
-    pub fn shown(&self) -> String {
-        match self.text.parse::<toml::Value>() {
-            Ok(toml::Value::String(text)) if !text.contains(char::is_control) => text,
-            // TOML itself would write several lines; what JSON writes means the same to both.
-            Ok(toml::Value::String(text)) => serde_json::to_string(&text).expect("a text is JSON"),
-            _ => self.text.clone(),
-        }
-    }
-}
-
-/// The values of a setting as tables show them: of a part that another axis takes out there is nothing to vary either.
-pub fn all_shown<'v>(paths: &[&str], values: impl Iterator<Item = &'v Value>) -> Vec<String> {
-    let mut shown: Vec<String> = values.map(Value::shown).collect();
-    let gone: Vec<String> =
-        paths.iter().zip(&shown).filter(|(_, cell)| *cell == NONE).map(|(path, _)| format!("{path}.")).collect();
-    for (path, cell) in paths.iter().zip(&mut shown) {
-        if gone.iter().any(|gone| path.starts_with(gone)) {
-            NONE.clone_into(cell);
-        }
-    }
-    shown
-}
 
 /// What an axis may be.
 #[derive(Clone, Debug, PartialEq)]
@@ -69,9 +37,6 @@ pub struct Axis {
     /// What may stand there.
     pub levels: Domain,
 }
-
-/// Most values that a range may have.
-const MOST: f64 = 10_000.0;
 
 impl Axis {
     /// Reads what stands at a path; `above` are the axes that its bounds may name.
@@ -117,59 +82,6 @@ impl Axis {
     }
 }
 
-/// The one of some values at a place between 0 and 1.
-pub(super) fn at(place: f64, values: &[Value]) -> Value {
-    values[((place * values.len() as f64) as usize).min(values.len() - 1)].clone()
-}
-
-/// A value in TOML on one line, whatever lines it was written on.
-///
-/// # Errors
-/// When it holds a whole number that the format cannot write.
-pub(super) fn value(document: &Document, node: &Node) -> Result<Value, Problems> {
-    let value = toml::Value::deserialize(ValueDeserializer::from(node.clone())).map_err(|_| {
-        let problem =
-            document.problem(Some(node.span()), format!("expected whole numbers up to {}, found a larger one", i64::MAX));
-        problem.hint("write a larger seed in quotes")
-    })?;
-    Ok(Value { text: value.to_string(), span: Some(node.span()) })
-}
-
-/// How numbers are written.
-#[derive(Clone, Debug, Default, PartialEq, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct Form {
-    /// Whether they are rounded to whole numbers.
-    #[serde(default)]
-    pub whole: bool,
-    /// The unit behind the number.
-    pub unit: Option<String>,
-}
-
-impl Form {
-    /// Returns the value at a place between 0 and 1 of a uniform distribution. All whole numbers within the bounds are equally likely.
-    pub(super) fn uniform(&self, [low, high]: [f64; 2], place: f64) -> Value {
-        let (first, last) = ((low - 1e-9).ceil(), (high + 1e-9).floor());
-        match self.whole && first <= last {
-            true => self.value((first + ((last - first + 1.0) * place).floor()).min(last)),
-            false => self.value(low + (high - low) * place),
-        }
-    }
-
-    /// A number as the scenario would say it.
-    pub fn value(&self, number: f64) -> Value {
-        let number = if self.whole { number.round() } else { number };
-        // There is one zero.
-        let number = number + 0.0;
-        let text = match self.unit.as_deref() {
-            Some("%") => format!("\"{number}%\""),
-            Some(unit) => format!("\"{number} {unit}\""),
-            None => format!("{number}"),
-        };
-        Value { text, span: None }
-    }
-}
-
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Steps {
@@ -200,7 +112,7 @@ fn spread(document: &Document, node: &Node, table: &DeTable, above: &[Axis]) -> 
         _ => {}
     }
     if between::refers(&rest) {
-        return Between::read(document, node, &rest, form, above).map(Domain::Between);
+        return Between::read(document, node, &rest, form, |word| find_bound(word, above)).map(Domain::Between);
     }
     let is_range = ["from", "to", "step"].iter().any(|key| rest.contains_key(*key));
     if !is_range {
@@ -226,22 +138,20 @@ fn with_units(table: &DeTable) -> Option<(Vec<f64>, String)> {
     Some((texts.iter().map(in_unit).collect::<Option<_>>()?, unit))
 }
 
-/// Rounds to twelve decimal places, so that sums such as 0.1 + 0.2 read as a person wrote them.
-fn rounded(number: f64) -> f64 {
-    format!("{number:.12}").parse().unwrap_or(number)
-}
-
-/// The values from low to high in steps.
-///
-/// # Errors
-/// In words, when there are none, or too many.
-pub(super) fn stepped([low, high, step]: [f64; 3], unit: Option<String>) -> Result<impl Iterator<Item = Value>, String> {
-    let steps = (high - low) / step;
-    if !(-1e-9..MOST).contains(&steps) {
-        return Err(format!("expected up to {MOST} steps from low to high, found {steps:.1}"));
+/// Finds the earlier axis that a bound names, which must be numeric. The error is a message and a hint.
+fn find_bound(word: &str, above: &[Axis]) -> Result<usize, (String, &'static str)> {
+    const ABOVE: &str = "a bound can name an axis listed above it in the same table, by its path or the end of its path";
+    let paths: Vec<&str> = above.iter().map(|axis| axis.path.as_str()).collect();
+    let found = named(word, &paths).map_err(|message| (message, "write more of the path"))?;
+    let place = found.ok_or_else(|| (format!("there is no axis `{word}` above this one"), ABOVE))?;
+    let in_numbers = match &above[place].levels {
+        Domain::Listed(values) => values.iter().all(|value| number(&value.shown()).is_some()),
+        Domain::Drawn(..) | Domain::Between(_) => true,
+    };
+    if in_numbers {
+        return Ok(place);
     }
-    let form = Form { whole: false, unit };
-    Ok((0..=(steps + 1e-9) as u32).map(move |n| form.value(rounded(low + f64::from(n) * step))))
+    Err((format!("expected a numeric axis, found `{}`", above[place].path), "numbers, shares, lengths and rates can be bounds"))
 }
 
 #[cfg(test)]
@@ -304,5 +214,83 @@ mod tests {
         ] {
             assert_eq!(read(text), Err(message.to_owned()), "{text}");
         }
+    }
+}
+
+#[cfg(test)]
+mod dependent_bound_tests {
+    use super::*;
+    use crate::plan::design::{Design, Samples, Walks};
+
+    /// The axes of a table, read one after the other.
+    fn axes(lines: &[(&str, &str)]) -> Result<Vec<Axis>, String> {
+        let text: String = lines.iter().map(|(path, value)| format!("{path:?} = {value}\n")).collect();
+        let document = Document::parse("proof", &text).unwrap_or_else(|problems| panic!("{problems}"));
+        let mut axes = Vec::new();
+        for (path, _) in lines {
+            let node = document.root.get(*path).expect("it is there");
+            axes.push(Axis::read(&document, path, 0..1, node, &axes).map_err(|problems| problems.0[0].message.clone())?);
+        }
+        Ok(axes)
+    }
+
+    fn settings(design: &Design, lines: &[(&str, &str)]) -> Result<Vec<Vec<String>>, String> {
+        let settings = design.settings(&axes(lines)?, 4).map_err(|(message, _)| message)?;
+        Ok(settings.iter().map(|values| values.iter().map(Value::shown).collect()).collect())
+    }
+
+    #[test]
+    fn a_grid_takes_the_values_that_there_are_at_each_value_of_the_other() {
+        let lines = [("a.count", "[1, 3]"), ("seats", "{ from = 1, to = \"count\", step = 1 }")];
+        let found = settings(&Design::Grid, &lines).unwrap_or_else(|wrong| panic!("{wrong}"));
+        let found: Vec<String> = found.iter().map(|values| values.join(" ")).collect();
+        assert_eq!(found, ["1 1", "3 1", "3 2", "3 3"]);
+        // A bound in its own unit.
+        let lines = [("w", "[\"1 day\", \"36 hours\"]"), ("v", "{ from = 24, to = \"w\", step = 12, unit = \"hours\" }")];
+        let found = settings(&Design::Grid, &lines).unwrap_or_else(|wrong| panic!("{wrong}"));
+        let found: Vec<String> = found.iter().map(|values| values.join(", ")).collect();
+        assert_eq!(found, ["1 day, 24 hours", "36 hours, 24 hours", "36 hours, 36 hours"]);
+    }
+
+    #[test]
+    fn designs_stay_in_the_cube_and_bounds_are_applied_after() {
+        let lines = [("high", "{ uniform = [2, 4] }"), ("low", "{ uniform = [1, \"high\"] }"), ("x", "{ uniform = [0, 1] }")];
+        for design in [
+            Design::Morris(Walks { walks: 6 }),
+            Design::Saltelli(Samples { samples: 8 }),
+            Design::Random(Samples { samples: 30 }),
+        ] {
+            let samples =
+                design.samples_of(&axes(&lines).expect("they are axes"), 4).unwrap_or_else(|(wrong, _)| panic!("{wrong}"));
+            let found = settings(&design, &lines).unwrap_or_else(|wrong| panic!("{wrong}"));
+            assert_eq!(samples.len(), found.len());
+            for (place, values) in samples.iter().zip(&found) {
+                let value = |axis: usize| number(&values[axis]).expect("a number");
+                let expected = [2.0 + 2.0 * place[0], 1.0 + (value(0) - 1.0) * place[1], place[2]];
+                assert!((0..3).all(|axis| (value(axis) - expected[axis]).abs() < 1e-12), "{values:?}");
+            }
+        }
+        let stepped = [("n", "{ uniform = [1, 5], whole = true }"), ("m", "{ from = 1, to = \"n\", step = 1 }")];
+        for values in settings(&Design::LatinHypercube(Samples { samples: 40 }), &stepped).expect("they are axes") {
+            let [n, m] = [0, 1].map(|axis| number(&values[axis]).expect("a number"));
+            assert!(m >= 1.0 && m <= n && (m - m.round()).abs() < 1e-12, "{n} {m}");
+        }
+    }
+
+    #[test]
+    fn a_bound_that_is_none_is_refused() {
+        let to = |word: &str| format!("{{ from = 1, to = {word:?}, step = 1 }}");
+        for (first, second, message) in [
+            ("[1, 2]", to("b"), "there is no axis `b` above this one"),
+            ("[\"pro_rata\", \"deposit\"]", to("a"), "expected a numeric axis, found `a`"),
+            ("[1, 2]", "{ from = 1, to = \"a\" }".to_owned(), "expected `from`, `to` and `step`, or `uniform` with two bounds"),
+            ("[1, 2]", "{ from = 1, to = \"a\", step = 0 }".to_owned(), "expected a step above 0"),
+            ("[0, 2]", to("a"), "expected bounds from low to high, found 1 and 0 for `b`, where a = 0"),
+            ("[1, 2]", "{ uniform = [0, \"a\"] }".to_owned(), "`b` is drawn from a distribution, but the design does not sample"),
+        ] {
+            assert_eq!(settings(&Design::Grid, &[("a", first), ("b", &second)]), Err(message.to_owned()), "{first} {second}");
+        }
+        let zip = settings(&Design::Zip, &[("a", "[1, 2]"), ("b", &to("a"))]);
+        assert_eq!(zip, Err("the values of `b` depend on another axis, but `zip` needs lists".to_owned()));
     }
 }

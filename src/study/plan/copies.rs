@@ -1,8 +1,9 @@
 //! The pair of files that a result folder keeps so that its sweep can be reproduced anywhere.
 
 use super::design::Design;
-use super::file::{Experiment, Section};
+use super::file::{Experiment, seed_as_toml};
 use super::replicates::Replicates;
+use super::section::Section;
 use folkmoot_model::scenario::{Scenario, portable};
 use toml_edit::{DocumentMut, Item, Value, value};
 
@@ -11,18 +12,13 @@ pub const EXPERIMENT: &str = "experiment.toml";
 /// The scenario's.
 pub const SCENARIO: &str = "scenario.toml";
 
-/// A seed as TOML: text beyond what its integers hold.
-pub fn seed(seed: u64) -> String {
-    if i64::try_from(seed).is_ok() { seed.to_string() } else { format!("\"{seed}\"") }
-}
-
 /// Experiment and scenario, with what they take from other files and from the command line written out.
 pub fn of(text: &str, source: &str, base: &Scenario, experiment: &Experiment) -> [String; 2] {
     let mut document = text.parse::<DocumentMut>().expect("it was read before");
     replace(&mut document, "scenario", value(SCENARIO));
     // Where it is varied, the scenario's own says how the design is drawn.
     let varied = experiment.axes().any(|axis| axis.path == "seed");
-    if let Some(seed) = seed(base.seed).parse::<Value>().ok().filter(|_| !varied) {
+    if let Some(seed) = seed_as_toml(base.seed).parse::<Value>().ok().filter(|_| !varied) {
         replace(&mut document, "seed", value(seed));
     }
     if let Replicates::Fixed(n) = experiment.top.replicates {

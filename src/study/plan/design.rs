@@ -1,7 +1,8 @@
 //! A design: which combinations of values are tried.
 
-use super::axis::{Axis, Domain, Value};
+use super::axis::{Axis, Domain};
 use super::cube::{self, DIMENSIONS, Sample, Source};
+use super::value::Value;
 use serde::Deserialize;
 
 /// How the values of several axes are combined.
@@ -220,7 +221,7 @@ mod tests {
     #[test]
     fn what_does_not_fit_is_refused() {
         let axes = [axis("a", &["1", "2"]), axis("b", &["x", "y", "z"])];
-        let levels = Domain::Drawn(folkmoot_model::scenario::Distribution::Fixed(1.0), crate::plan::axis::Form::default());
+        let levels = Domain::Drawn(folkmoot_model::scenario::Distribution::Fixed(1.0), crate::plan::value::Form::default());
         let drawn = Axis { levels, ..axis("c", &[]) };
         let message = |design: &Design, axes: &[Axis]| design.settings(axes, 1).expect_err("it does not fit").0;
         assert_eq!(message(&Design::Zip, &axes), "expected axes of equal length, found 2 values and 3");

@@ -6,9 +6,10 @@
 //!
 //! The seed of a world comes from its values, not from its number: more worlds change no earlier one, on any shard.
 
-use super::axis::Value;
 use super::design::Design;
-use super::file::{Experiment, Section};
+use super::file::Experiment;
+use super::section::Section;
+use super::value::Value;
 use crate::runs::sha256;
 use std::collections::BTreeMap;
 

@@ -11,10 +11,10 @@
 //! "decisions.operational.route.review.optimistic.window" = ["24 hours", "72 hours"]
 //! ```
 
-use super::axis::{Axis, Value};
-use super::design::{Design, MAX_AXES};
+use super::axis::Axis;
 use super::replicates::Replicates;
-use super::{analysis, copies, table};
+use super::section::{Section, read_section};
+use super::value::{Value, value};
 use folkmoot_model::input::read_toml;
 use folkmoot_model::scenario::{
     Document, Length, Node, Problem, Problems, Seed, Severity, doubtful, entries, nearest_or_all, report, unreadable,
@@ -71,28 +71,6 @@ pub struct Instead {
     pub replicates: Option<u64>,
 }
 
-/// One of the two tables of axes, with its settings.
-#[derive(Clone, Debug, Default)]
-pub struct Section {
-    /// How they are combined.
-    pub design: Design,
-    /// Place of the design, for problems with it.
-    pub span: Option<Range<usize>>,
-    /// What is varied.
-    pub axes: Vec<Axis>,
-    /// The settings where a table lists them.
-    pub rows: Option<Vec<Vec<Value>>>,
-    /// Warnings and notes on that table.
-    pub warnings: Vec<Problem>,
-}
-
-impl Section {
-    /// Whether the design is one that tells what outcomes depend on.
-    pub fn is_for_sensitivity(&self) -> bool {
-        !self.axes.is_empty() && matches!(self.design, Design::Morris(_) | Design::Saltelli(_))
-    }
-}
-
 /// An experiment as it was asked for.
 pub struct Experiment<'t> {
     /// Its text, for problems with it.
@@ -104,7 +82,7 @@ pub struct Experiment<'t> {
     /// The scenario's file.
     pub scenario: PathBuf,
     /// The setting of the levers that the others are compared with.
-    pub baseline: analysis::Mention,
+    pub baseline: Mention,
     /// What designers choose.
     pub levers: Section,
     /// What nobody controls.
@@ -153,10 +131,10 @@ impl<'t> Experiment<'t> {
         let _ = (&top.baseline, &top.levers, &top.worlds);
         top.seed = instead.seed.map(Seed).or(top.seed);
         top.replicates = instead.replicates.map_or(top.replicates, Replicates::Fixed);
-        let baseline = document.root.get("baseline").map(|node| analysis::said(&document, node)).transpose()?.unwrap_or_default();
+        let baseline = document.root.get("baseline").map(|node| read_baseline(&document, node)).transpose()?.unwrap_or_default();
         let folder = path.parent().unwrap_or(Path::new(""));
-        let levers = section(&mut document, "levers", folder)?;
-        let worlds = section(&mut document, "worlds", folder)?;
+        let levers = read_section(&mut document, "levers", folder)?;
+        let worlds = read_section(&mut document, "worlds", folder)?;
         if let Some(axis) = worlds.axes.iter().find(|world| levers.axes.iter().any(|lever| lever.path == world.path)) {
             let problem =
                 document.problem(Some(axis.span.clone()), format!("the path `{}` is both a lever and a world", axis.path));
@@ -192,7 +170,7 @@ impl<'t> Experiment<'t> {
 
     /// What the experiment changes at every point; a world may have a seed of its own.
     pub fn edits(&self, of_world: Option<u64>) -> Vec<(String, String)> {
-        let seed = of_world.or(self.top.seed.map(|seed| seed.0)).map(|seed| ("seed".to_owned(), copies::seed(seed)));
+        let seed = of_world.or(self.top.seed.map(|seed| seed.0)).map(|seed| ("seed".to_owned(), seed_as_toml(seed)));
         let dates = self.top.report_every.as_ref().map(|every| (REPORT_EVERY.to_owned(), format!("\"{}\"", every.get_ref())));
         seed.into_iter().chain(dates).collect()
     }
@@ -221,81 +199,6 @@ impl<'t> Experiment<'t> {
 /// The scenario's key that the experiment has too.
 const REPORT_EVERY: &str = "report_every";
 
-/// Keys that no axis may have.
-const NO_AXES: [(&str, &str); 2] =
-    [("schema", "it identifies the file format"), ("replicates", "set `replicates` at the top of the experiment")];
-
-fn section(document: &mut Document, name: &str, folder: &Path) -> Result<Section, Problems> {
-    let Some(node) = document.root.get(name) else { return Ok(Section::default()) };
-    if node.get_ref().as_table().is_none() {
-        return Err(document.problem(Some(node.span()), format!("expected a table `[{name}]` of axes")).into());
-    }
-    let mut section = Section::default();
-    let mut problems = Vec::new();
-    for (key, value) in entries(node) {
-        if key.get_ref() == "design" {
-            section.span = Some(value.span());
-            match Design::deserialize(ValueDeserializer::from(value.clone())) {
-                Ok(design) => section.design = design,
-                Err(error) => problems.push(document.worded(&error, Some(value.span()))),
-            }
-            continue;
-        }
-        axes(document, (key.get_ref(), key.span()), value, &mut section.axes, &mut problems);
-    }
-    if let (Design::Table(file), true) = (&section.design, problems.is_empty()) {
-        if let Some(axis) = section.axes.first() {
-            let problem = document.problem(Some(axis.span.clone()), "a `table` design cannot be combined with other axes");
-            return Err(problem.hint("name the path in the table's header").into());
-        }
-        table::read(&folder.join(file), document, &mut section)?;
-    }
-    for axis in &section.axes {
-        if let Some((key, why)) = NO_AXES.iter().find(|(key, _)| *key == axis.path) {
-            report::add(&mut problems, document.problem(Some(axis.span.clone()), format!("`{key}` cannot be varied")).hint(*why));
-        }
-    }
-    // In a grid, a value that is there twice would make every point with it twice.
-    let repeated = section.axes.iter().filter(|_| section.design == Design::Grid).filter_map(|axis| {
-        let value = axis.repeated()?;
-        let span = value.span.clone().unwrap_or(axis.span.clone());
-        Some(document.problem(Some(span), format!("the value `{}` appears twice", value.text)).hint("remove one of the two"))
-    });
-    report::extend(&mut problems, Severity::Error, repeated);
-    if problems.is_empty() { Ok(section) } else { Err(Problems(problems)) }
-}
-
-/// A key holds an axis, or, without quotes around its dots, tables on the way to one.
-fn axes(document: &Document, at: (&str, Range<usize>), node: &Node, found: &mut Vec<Axis>, problems: &mut Vec<Problem>) {
-    let (path, span) = at;
-    if report::is_full(problems, Severity::Error) || found.len() > MAX_AXES {
-        return;
-    }
-    if let Some(table) = node.get_ref().as_table().filter(|table| leads_on(table)) {
-        let mut inside: Vec<_> = table.iter().collect();
-        inside.sort_by_key(|(key, _)| key.span().start);
-        for (key, node) in inside {
-            axes(document, (&format!("{path}.{}", key.get_ref()), key.span()), node, found, problems);
-        }
-        return;
-    }
-    match Axis::read(document, path, span, node, found) {
-        Ok(axis) => found.push(axis),
-        Err(wrong) => report::extend(problems, Severity::Error, wrong.0),
-    }
-    if let Some(axis) = found.get(MAX_AXES) {
-        let problem = document.problem(Some(axis.span.clone()), format!("expected at most {MAX_AXES} axes, found more"));
-        report::add(problems, problem.hint("split the experiment"));
-    }
-}
-
-/// Whether a table is part of a path: no axis holds a list or another table but a law its numbers.
-fn leads_on(table: &DeTable) -> bool {
-    let is_law = |key: &str| ["uniform", "normal", "lognormal", "exponential", "pareto", "from", "to", "step"].contains(&key);
-    let nested = |value: &Node| matches!(value.get_ref(), DeValue::Array(_) | DeValue::Table(_));
-    !table.is_empty() && table.iter().all(|(key, value)| !is_law(key.get_ref()) && nested(value))
-}
-
 /// The problem of a metric that is not there.
 pub fn no_metric(document: &Document, id: &str, span: Option<Range<usize>>, known: &[&str]) -> Problems {
     let problem = document.problem(span, format!("there is no metric `{id}`"));
@@ -304,4 +207,24 @@ pub fn no_metric(document: &Document, id: &str, span: Option<Range<usize>>, know
         None => problem.hint("`folkmoot metrics SCENARIO` lists them"),
     }
     .into()
+}
+
+/// The setting of the levers under a key, as it stands in the file.
+pub type Mention = Vec<(String, Range<usize>, Value)>;
+
+/// Reads a table of paths and values.
+///
+/// # Errors
+/// When it is no table.
+fn read_baseline(document: &Document, node: &Node) -> Result<Mention, Problems> {
+    if node.get_ref().as_table().is_none_or(|table| table.is_empty()) {
+        let problem = document.problem(Some(node.span()), "expected a table of levers and their values");
+        return Err(problem.hint("for example `baseline = { window = \"72 hours\" }`").into());
+    }
+    entries(node).map(|(key, node)| Ok((key.get_ref().to_string(), key.span(), value(document, node)?))).collect()
+}
+
+/// A seed as TOML: text beyond what its integers hold.
+pub fn seed_as_toml(seed: u64) -> String {
+    if i64::try_from(seed).is_ok() { seed.to_string() } else { format!("\"{seed}\"") }
 }

@@ -1,9 +1,10 @@
 //! Recovers the design of a finished sweep from the copy of the experiment in its folder.
 
-use super::axis::{Value, all_shown};
 use super::cube::Sample;
 use super::design::Design;
-use super::file::{Experiment, Instead, Section, text};
+use super::file::{Experiment, Instead, text};
+use super::section::Section;
+use super::value::{Value, all_shown};
 use crate::error::{Error, refusal};
 use std::path::Path;
 

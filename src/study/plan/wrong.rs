@@ -1,11 +1,9 @@
 //! Errors in an experiment as a whole, located in its file.
 
-use super::axis::{Domain, Form, Value};
-use super::constraint::Constraint;
+use super::axis::Domain;
 use super::file::{Experiment, Instead};
-use super::points::Combination;
+use super::value::{Form, Value};
 use folkmoot_model::scenario::{Document, MOST_RUNS, Problem, Problems, report};
-use std::cmp::Reverse;
 
 /// The seed of every point is that of its axis, or one for all.
 pub fn refuse_two_seeds(experiment: &Experiment, instead: Instead) -> Result<(), Problems> {
@@ -15,17 +13,6 @@ pub fn refuse_two_seeds(experiment: &Experiment, instead: Instead) -> Result<(),
     let other = if instead.seed.is_some() { "by `--seed`" } else { "by `seed` at the top of the experiment" };
     let message = format!("the seed is set twice: by this axis and {other}");
     Err(experiment.document.problem(Some(axis.span.clone()), message).hint("remove one of the two").into())
-}
-
-/// The problem of constraints that no point meets, at the one that leaves out the most.
-pub fn none_left(experiment: &Experiment, constraints: &[Constraint], all: &[Combination]) -> Problem {
-    let n = all.len();
-    let left_out = |at: usize| all.iter().filter(|setting| !constraints[at].holds(&setting.shown)).count();
-    let worst = (0..constraints.len()).map(|at| (left_out(at), at)).max_by_key(|(count, at)| (*count, Reverse(*at)));
-    let span = worst.map(|(_, at)| experiment.top.constraints[at].span());
-    let problem = experiment.document.problem(span, format!("none of {n} points meets the constraints"));
-    let count = worst.map_or(0, |(count, _)| count);
-    problem.hint(format!("this constraint excludes {count} of them: remove it, or give its axes other values"))
 }
 
 /// Refuses more runs than anybody can wait for, or read.

@@ -5,10 +5,7 @@ mod lever;
 pub use lever::Lever;
 
 use super::Head;
-use super::sweep::SweepSummary;
-use crate::error::Error;
-use crate::folder::{Counts, Date, Kind};
-use crate::plan::Plan;
+use crate::folder::{Date, Kind};
 use crate::tables::{Measure, Over, Standing};
 use folkmoot_base::stats::{Sight, Summary};
 use folkmoot_model::scenario::{NONE, UNCHANGED, all_shown};
@@ -75,31 +72,6 @@ pub struct Survey {
 }
 
 impl Survey {
-    /// What a sweep says that has just been run.
-    pub fn of_sweep(plan: &Plan, told: &SweepSummary, command: &str, runs: Counts) -> Survey {
-        let lever = |(place, axis): (usize, usize)| Lever::of(&plan.axes[axis].name, &told.settings.values(place));
-        let seen = |(&column, sights): (&usize, &Vec<Sight>)| {
-            let (measure, sights) = (Measure::from(&plan.columns[column]), sights.clone());
-            Response { measure, sights, runs: Vec::new(), courses: Vec::new(), trends: Vec::new() }
-        };
-        let days = plan.base.clock.days(plan.base.horizon);
-        let failed = if runs.failed() > 0 { format!(", {} more failed", runs.failed()) } else { String::new() };
-        Survey {
-            head: Head {
-                name: plan.name.clone(),
-                question: plan.question.clone(),
-                basis: format!("{} runs of {days} days{failed}, seed {}.", runs.ok, plan.base.seed),
-                command: command.to_owned(),
-            },
-            over: told.settings.over,
-            drawn: plan.reported.len(),
-            levers: plan.levers().into_iter().enumerate().map(lever).collect(),
-            settings: shown_settings(&told.settings.cells),
-            metrics: plan.reported.iter().zip(&told.sights).map(seen).collect(),
-            front: None,
-        }
-    }
-
     /// A setting in words: `window = 3 days, seats = 2`.
     pub fn words(&self, setting: usize) -> String {
         let parts = self.levers.iter().zip(&self.settings[setting]);
@@ -140,21 +112,6 @@ impl Survey {
             }
             (Kind::Map | Kind::Ribbon | Kind::Multiples | Kind::Intervals | Kind::Front | Kind::Ecdf | Kind::Time, _) => settings,
         }
-    }
-
-    /// Draws one kind of picture; `None` where it does not fit the design.
-    ///
-    /// # Errors
-    /// When it cannot be drawn, or pictures were left out of this build.
-    pub fn draw(&self, kind: Kind) -> Result<Option<super::Drawing>, Error> {
-        #[cfg(feature = "plots")]
-        let drawn = super::plot::survey::draw(self, kind).map(|svg| svg.map(super::Drawing));
-        #[cfg(not(feature = "plots"))]
-        let drawn = {
-            let _ = kind;
-            Err(super::picture::without_pictures())
-        };
-        drawn
     }
 }
 

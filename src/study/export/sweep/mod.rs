@@ -6,6 +6,7 @@
 //!   series.csv   a row per date, metric and point, where the experiment asks for it
 //! ```
 
+mod plot_data;
 mod series;
 mod summaries;
 

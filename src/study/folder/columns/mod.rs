@@ -6,21 +6,13 @@ pub use fixed::{
     OF_BOXES, OF_CONTRASTS, OF_PEELING, OF_RUNS, OF_SERIES, OF_STAGES, OF_SUMMARY, OF_WITHOUT, OF_WORST, column_names,
 };
 
-use super::raw::RAW;
-use super::rows::RUNS;
-use super::series::SERIES;
+use super::names::{RAW, RUNS, SERIES, TIMING};
 use super::{CONTRASTS, POINTS, SEED, SETTINGS, STAGES, SUMMARY, WITHOUT, table};
 use crate::plan::{AxisHead, Plan, Role};
 use fixed::{COUNT, Definition, OF_RAW, OF_TIMING};
 use folkmoot_base::text::guarded;
 use folkmoot_model::metrics::{Better, Column, Columns, StageCounts, Unit};
 use folkmoot_model::scenario::{Scale, Scenario, quantity};
-
-/// The file's name.
-pub const COLUMNS: &str = "columns.csv";
-
-/// The table of how long it took.
-pub const TIMING: &str = "timing.csv";
 
 /// Its own columns.
 const HEADER: [&str; 7] = ["file", "column", "unit", "direction", "definition", "range", "role"];

@@ -1,0 +1,164 @@
+//! Expands an experiment into design points, each parsed as a complete scenario before the first run.
+
+use super::constraint::Constraint;
+use super::design;
+use super::dice::Seeds;
+use super::file::Experiment;
+use super::point::Point;
+use super::points::Plan;
+use super::section::Section;
+use super::value::{Value, all_shown};
+use super::wrong::{refuse_runs, tell};
+use crate::runs::Identity;
+use folkmoot_model::scenario::{Document, NONE, Problem, Problems, Scenario, Severity, report};
+use rayon::prelude::*;
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+
+/// One setting of all axes before it is read.
+struct Combination<'v> {
+    values: Vec<&'v Value>,
+    shown: Vec<String>,
+    lever: usize,
+    world: usize,
+}
+
+/// Settings that are read side by side before any of their problems are told.
+const READ_AT_ONCE: usize = 64;
+
+/// Failing points whose problems are told.
+const TOLD: usize = 5;
+
+impl Plan {
+    /// Crosses the settings of levers with the worlds, applies the constraints and loads the scenario of each point.
+    pub(super) fn expand_points(&mut self, experiment: &Experiment) -> Result<(), Problems> {
+        let seed_of_design = self.base.seed;
+        let document = &experiment.document;
+        let levers = settings(document, &experiment.levers, seed_of_design)?;
+        let worlds = settings(document, &experiment.worlds, seed_of_design)?;
+        let seeds = Seeds::of(experiment, seed_of_design, &levers, &worlds);
+        if levers.len().saturating_mul(worlds.len()) > design::MOST {
+            let found = format!("{} settings of levers in {} worlds are more than {}", levers.len(), worlds.len(), design::MOST);
+            return Err(document.problem(None, found).hint("use fewer values, or split the experiment").into());
+        }
+        let constraints = constraints(experiment)?;
+        // Whatever else is said of a part that was taken out, the scenario is the same.
+        let takes_out = || levers.iter().chain(&worlds).flatten().any(|value| value.shown() == NONE);
+        let may_repeat = experiment.levers.design.samples() || experiment.worlds.design.samples() || takes_out();
+        let mut places: BTreeMap<String, usize> = BTreeMap::new();
+        let mut problems = Vec::new();
+        let paths: Vec<&str> = experiment.axes().map(|axis| axis.path.as_str()).collect();
+        let settings: Vec<Combination> = crossed(&paths, &levers, &worlds)
+            .filter(|setting| constraints.iter().all(|constraint| constraint.holds(&setting.shown)))
+            .collect();
+        refuse_runs(document, settings.len(), self.replicates.most())?;
+        for settings in settings.chunks(READ_AT_ONCE) {
+            // Reading takes a millisecond each, and there may be thousands.
+            let one = |setting: &Combination| point(experiment, &setting.values, seeds.at(setting.lever, setting.world));
+            let read: Vec<_> = settings.par_iter().map(one).collect();
+            for (setting, read) in settings.iter().zip(read) {
+                let (scenario, id) = match read {
+                    Ok(read) => read,
+                    Err(found) => {
+                        tell(&mut problems, found, experiment, &setting.values);
+                        if report::is_full(&problems, Severity::Error) {
+                            return Err(Problems(problems));
+                        }
+                        continue;
+                    }
+                };
+                let texts = setting.values.iter().map(|value| value.text.clone()).collect();
+                let (values, lever, world) = (setting.shown.clone(), setting.lever, setting.world);
+                let point = Point { id, values, texts, lever, world, places: Vec::new(), scenario };
+                let place = *places.entry(point.id.clone()).or_insert(self.points.len());
+                self.rows.push(place);
+                if place == self.points.len() {
+                    self.points.push(if place == 0 { point } else { without_text(point) });
+                } else if !may_repeat {
+                    let before = self.points[place].values.join(", ");
+                    let message = format!("{} means the same as {before}", point.values.join(", "));
+                    let span = experiment.axes().next().map(|axis| axis.span.clone());
+                    problems.push(document.problem(span, message).hint("remove one of the two"));
+                }
+                if problems.len() >= TOLD {
+                    return Err(Problems(problems));
+                }
+            }
+        }
+        if problems.is_empty() && self.points.is_empty() {
+            problems.push(none_left(experiment, &constraints, &crossed(&paths, &levers, &worlds).collect::<Vec<Combination>>()));
+        }
+        if problems.is_empty() && self.n_too_large() == self.points.len() {
+            let first = self.points[0].scenario.too_large.iter().map(|problem| Problem::clone(problem));
+            tell(&mut problems, Problems(first.collect()), experiment, &settings[0].values);
+        }
+        if problems.is_empty() { Ok(()) } else { Err(Problems(problems)) }
+    }
+}
+
+/// Every setting of the levers in every world.
+fn crossed<'v>(paths: &[&str], levers: &'v [Vec<Value>], worlds: &'v [Vec<Value>]) -> impl Iterator<Item = Combination<'v>> {
+    levers.iter().enumerate().flat_map(move |(lever, chosen)| {
+        worlds.iter().enumerate().map(move |(world, there)| {
+            let values: Vec<&Value> = chosen.iter().chain(there).collect();
+            let shown = all_shown(paths, values.iter().copied());
+            Combination { values, shown, lever, world }
+        })
+    })
+}
+
+fn settings(document: &Document, section: &Section, seed: u64) -> Result<Vec<Vec<Value>>, Problems> {
+    if let Some(rows) = &section.rows {
+        return Ok(rows.clone());
+    }
+    section.design.settings(&section.axes, seed).map_err(|(message, hint)| {
+        // The axis that it names, else the design.
+        let named = section.axes.iter().find(|axis| message.contains(&format!("`{}`", axis.path))).map(|axis| axis.span.clone());
+        let first = || section.axes.first().map(|axis| axis.span.clone());
+        document.problem(named.or_else(|| section.span.clone()).or_else(first), message).hint(hint).into()
+    })
+}
+
+fn constraints(experiment: &Experiment) -> Result<Vec<Constraint>, Problems> {
+    let paths: Vec<&str> = experiment.axes().map(|axis| axis.path.as_str()).collect();
+    let parse = |text: &toml::Spanned<String>| {
+        let hint = || match paths.first() {
+            Some(path) => format!("each side is a number or an axis, named by its path or the end of its path, such as `{path}`"),
+            None => "the experiment has no axes: remove the constraints".to_owned(),
+        };
+        let problem = |wrong: String| experiment.document.problem(Some(text.span()), wrong).hint(hint());
+        Constraint::parse(text.get_ref(), &paths).map_err(|wrong| problem(wrong).into())
+    };
+    experiment.top.constraints.iter().map(parse).collect()
+}
+
+/// The scenario at a point under the seed of its world, and its id. Its text is let go: thousands of points have to fit into memory.
+fn point(experiment: &Experiment, values: &[&Value], seed: Option<u64>) -> Result<(Scenario, String), Problems> {
+    let axes = experiment.axes().map(|axis| axis.path.clone());
+    // What is taken out goes last: other axes may speak of its parts.
+    let mut edits: Vec<(String, String)> = axes.zip(values.iter().map(|value| value.text.clone())).collect();
+    edits.sort_by_key(|(_, text)| text.trim_matches('"') == NONE);
+    edits.extend(experiment.edits(seed));
+    let mut scenario = Scenario::load_of_any_size(&experiment.scenario, &edits)?;
+    let id = Identity::of(&std::mem::take(&mut scenario.resolved)).point;
+    Ok((scenario, id))
+}
+
+/// A point that keeps no text of its scenario beside what it says of its size.
+fn without_text(mut point: Point) -> Point {
+    if let Some(problem) = &mut point.scenario.too_large {
+        (problem.text, problem.span) = (String::new(), None);
+    }
+    point
+}
+
+/// The problem of constraints that no point meets, at the one that leaves out the most.
+fn none_left(experiment: &Experiment, constraints: &[Constraint], all: &[Combination]) -> Problem {
+    let n = all.len();
+    let left_out = |at: usize| all.iter().filter(|setting| !constraints[at].holds(&setting.shown)).count();
+    let worst = (0..constraints.len()).map(|at| (left_out(at), at)).max_by_key(|(count, at)| (*count, Reverse(*at)));
+    let span = worst.map(|(_, at)| experiment.top.constraints[at].span());
+    let problem = experiment.document.problem(span, format!("none of {n} points meets the constraints"));
+    let count = worst.map_or(0, |(count, _)| count);
+    problem.hint(format!("this constraint excludes {count} of them: remove it, or give its axes other values"))
+}

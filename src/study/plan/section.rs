@@ -1,0 +1,128 @@
+//! The `[levers]` or `[worlds]` table of an experiment file: its design and its axes, which a CSV table may list.
+
+use super::axis::{Axis, Domain};
+use super::design::{self, Design, MAX_AXES};
+use super::value::Value;
+use folkmoot_model::scenario::{Document, Node, PointTable, Problem, Problems, Severity, entries, report};
+use serde::Deserialize;
+use std::ops::Range;
+use std::path::Path;
+use toml::de::{DeTable, DeValue, ValueDeserializer};
+
+/// One of the two tables of axes, with its settings.
+#[derive(Clone, Debug, Default)]
+pub struct Section {
+    /// How they are combined.
+    pub design: Design,
+    /// Place of the design, for problems with it.
+    pub span: Option<Range<usize>>,
+    /// What is varied.
+    pub axes: Vec<Axis>,
+    /// The settings where a table lists them.
+    pub rows: Option<Vec<Vec<Value>>>,
+    /// Warnings and notes on that table.
+    pub warnings: Vec<Problem>,
+}
+
+impl Section {
+    /// Whether the design is one that tells what outcomes depend on.
+    pub fn is_for_sensitivity(&self) -> bool {
+        !self.axes.is_empty() && matches!(self.design, Design::Morris(_) | Design::Saltelli(_))
+    }
+}
+
+/// Keys that no axis may have.
+const NO_AXES: [(&str, &str); 2] =
+    [("schema", "it identifies the file format"), ("replicates", "set `replicates` at the top of the experiment")];
+
+/// Reads the table `name`; a design table is looked for in `folder`.
+pub fn read_section(document: &mut Document, name: &str, folder: &Path) -> Result<Section, Problems> {
+    let Some(node) = document.root.get(name) else { return Ok(Section::default()) };
+    if node.get_ref().as_table().is_none() {
+        return Err(document.problem(Some(node.span()), format!("expected a table `[{name}]` of axes")).into());
+    }
+    let mut section = Section::default();
+    let mut problems = Vec::new();
+    for (key, value) in entries(node) {
+        if key.get_ref() == "design" {
+            section.span = Some(value.span());
+            match Design::deserialize(ValueDeserializer::from(value.clone())) {
+                Ok(design) => section.design = design,
+                Err(error) => problems.push(document.worded(&error, Some(value.span()))),
+            }
+            continue;
+        }
+        axes(document, (key.get_ref(), key.span()), value, &mut section.axes, &mut problems);
+    }
+    if let (Design::Table(file), true) = (&section.design, problems.is_empty()) {
+        if let Some(axis) = section.axes.first() {
+            let problem = document.problem(Some(axis.span.clone()), "a `table` design cannot be combined with other axes");
+            return Err(problem.hint("name the path in the table's header").into());
+        }
+        read_table(&folder.join(file), document, &mut section)?;
+    }
+    for axis in &section.axes {
+        if let Some((key, why)) = NO_AXES.iter().find(|(key, _)| *key == axis.path) {
+            report::add(&mut problems, document.problem(Some(axis.span.clone()), format!("`{key}` cannot be varied")).hint(*why));
+        }
+    }
+    // In a grid, a value that is there twice would make every point with it twice.
+    let repeated = section.axes.iter().filter(|_| section.design == Design::Grid).filter_map(|axis| {
+        let value = axis.repeated()?;
+        let span = value.span.clone().unwrap_or(axis.span.clone());
+        Some(document.problem(Some(span), format!("the value `{}` appears twice", value.text)).hint("remove one of the two"))
+    });
+    report::extend(&mut problems, Severity::Error, repeated);
+    if problems.is_empty() { Ok(section) } else { Err(Problems(problems)) }
+}
+
+/// Reads the axes and rows of a section from a table. The table becomes part of the document, so that problems point to its cells.
+///
+/// # Errors
+/// As [`PointTable::read`].
+fn read_table(path: &Path, document: &mut Document, section: &mut Section) -> Result<(), Problems> {
+    let shown = path.display().to_string();
+    if !path.exists() {
+        let problem = document.problem(section.span.clone(), format!("expected a table, found nothing at `{shown}`"));
+        return Err(problem.hint("the path is relative to the experiment's folder").into());
+    }
+    let PointTable { text, paths, rows, warnings } = PointTable::read(path, design::MOST, MAX_AXES)?;
+    let offset = document.add_file(&shown, text);
+    let shifted = |span: Range<usize>| offset + span.start..offset + span.end;
+    let values = |row: Vec<_>| row.into_iter().map(|(text, span)| Value { text, span: Some(shifted(span)) }).collect();
+    section.axes =
+        paths.into_iter().map(|(path, span)| Axis { path, span: shifted(span), levels: Domain::Listed(Vec::new()) }).collect();
+    (section.rows, section.warnings) = (Some(rows.into_iter().map(values).collect()), warnings);
+    Ok(())
+}
+
+/// A key holds an axis, or, without quotes around its dots, tables on the way to one.
+fn axes(document: &Document, at: (&str, Range<usize>), node: &Node, found: &mut Vec<Axis>, problems: &mut Vec<Problem>) {
+    let (path, span) = at;
+    if report::is_full(problems, Severity::Error) || found.len() > MAX_AXES {
+        return;
+    }
+    if let Some(table) = node.get_ref().as_table().filter(|table| leads_on(table)) {
+        let mut inside: Vec<_> = table.iter().collect();
+        inside.sort_by_key(|(key, _)| key.span().start);
+        for (key, node) in inside {
+            axes(document, (&format!("{path}.{}", key.get_ref()), key.span()), node, found, problems);
+        }
+        return;
+    }
+    match Axis::read(document, path, span, node, found) {
+        Ok(axis) => found.push(axis),
+        Err(wrong) => report::extend(problems, Severity::Error, wrong.0),
+    }
+    if let Some(axis) = found.get(MAX_AXES) {
+        let problem = document.problem(Some(axis.span.clone()), format!("expected at most {MAX_AXES} axes, found more"));
+        report::add(problems, problem.hint("split the experiment"));
+    }
+}
+
+/// Whether a table is part of a path: no axis holds a list or another table but a law its numbers.
+fn leads_on(table: &DeTable) -> bool {
+    let is_law = |key: &str| ["uniform", "normal", "lognormal", "exponential", "pareto", "from", "to", "step"].contains(&key);
+    let nested = |value: &Node| matches!(value.get_ref(), DeValue::Array(_) | DeValue::Table(_));
+    !table.is_empty() && table.iter().all(|(key, value)| !is_law(key.get_ref()) && nested(value))
+}

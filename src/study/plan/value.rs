@@ -1,0 +1,114 @@
+//! The values of an axis: how they are read, generated from numbers and shown.
+
+use folkmoot_model::scenario::{Document, NONE, Node, Problems};
+use serde::Deserialize;
+use std::ops::Range;
+use toml::de::ValueDeserializer;
+
+/// One value of an axis.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Value {
+    /// As the scenario file would say it, in TOML.
+    pub text: String,
+    /// Where the experiment says so; `None` for what it does not spell out.
+    pub span: Option<Range<usize>>,
+}
+
+impl Value {
+    /// The value as tables show it, on one line: a text without its quotes, unless it has line feeds or other controls.
+    pub fn shown(&self) -> String {
+        match self.text.parse::<toml::Value>() {
+            Ok(toml::Value::String(text)) if !text.contains(char::is_control) => text,
+            // TOML itself would write several lines; what JSON writes means the same to both.
+            Ok(toml::Value::String(text)) => serde_json::to_string(&text).expect("a text is JSON"),
+            _ => self.text.clone(),
+        }
+    }
+}
+
+/// The values of a setting as tables show them: of a part that another axis takes out there is nothing to vary either.
+pub fn all_shown<'v>(paths: &[&str], values: impl Iterator<Item = &'v Value>) -> Vec<String> {
+    let mut shown: Vec<String> = values.map(Value::shown).collect();
+    let gone: Vec<String> =
+        paths.iter().zip(&shown).filter(|(_, cell)| *cell == NONE).map(|(path, _)| format!("{path}.")).collect();
+    for (path, cell) in paths.iter().zip(&mut shown) {
+        if gone.iter().any(|gone| path.starts_with(gone)) {
+            NONE.clone_into(cell);
+        }
+    }
+    shown
+}
+
+/// The one of some values at a place between 0 and 1.
+pub(super) fn at(place: f64, values: &[Value]) -> Value {
+    values[((place * values.len() as f64) as usize).min(values.len() - 1)].clone()
+}
+
+/// A value in TOML on one line, whatever lines it was written on.
+///
+/// # Errors
+/// When it holds a whole number that the format cannot write.
+pub(super) fn value(document: &Document, node: &Node) -> Result<Value, Problems> {
+    let value = toml::Value::deserialize(ValueDeserializer::from(node.clone())).map_err(|_| {
+        let problem =
+            document.problem(Some(node.span()), format!("expected whole numbers up to {}, found a larger one", i64::MAX));
+        problem.hint("write a larger seed in quotes")
+    })?;
+    Ok(Value { text: value.to_string(), span: Some(node.span()) })
+}
+
+/// How numbers are written.
+#[derive(Clone, Debug, Default, PartialEq, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Form {
+    /// Whether they are rounded to whole numbers.
+    #[serde(default)]
+    pub whole: bool,
+    /// The unit behind the number.
+    pub unit: Option<String>,
+}
+
+impl Form {
+    /// Returns the value at a place between 0 and 1 of a uniform distribution. All whole numbers within the bounds are equally likely.
+    pub(super) fn uniform(&self, [low, high]: [f64; 2], place: f64) -> Value {
+        let (first, last) = ((low - 1e-9).ceil(), (high + 1e-9).floor());
+        match self.whole && first <= last {
+            true => self.value((first + ((last - first + 1.0) * place).floor()).min(last)),
+            false => self.value(low + (high - low) * place),
+        }
+    }
+
+    /// A number as the scenario would say it.
+    pub fn value(&self, number: f64) -> Value {
+        let number = if self.whole { number.round() } else { number };
+        // There is one zero.
+        let number = number + 0.0;
+        let text = match self.unit.as_deref() {
+            Some("%") => format!("\"{number}%\""),
+            Some(unit) => format!("\"{number} {unit}\""),
+            None => format!("{number}"),
+        };
+        Value { text, span: None }
+    }
+}
+
+/// Rounds to twelve decimal places, so that sums such as 0.1 + 0.2 read as a person wrote them.
+pub(super) fn rounded(number: f64) -> f64 {
+    format!("{number:.12}").parse().unwrap_or(number)
+}
+
+/// Most values that a range may have.
+const MOST: f64 = 10_000.0;
+
+/// The values from low to high in steps.
+///
+/// # Errors
+/// In words, when there are none, or too many.
+pub(super) fn stepped([low, high, step]: [f64; 3], unit: Option<String>) -> Result<impl Iterator<Item = Value>, String> {
+    let steps = (high - low) / step;
+    if !(-1e-9..MOST).contains(&steps) {
+        return Err(format!("expected up to {MOST} steps from low to high, found {steps:.1}"));
+    }
+    let form = Form { whole: false, unit };
+    Ok((0..=(steps + 1e-9) as u32).map(move |n| form.value(rounded(low + f64::from(n) * step))))
+}
