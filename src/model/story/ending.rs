@@ -4,7 +4,6 @@ use super::tally::{Tally, heads};
 use super::weight::WeightWords;
 use super::words::{after, count, counted, people};
 use crate::scenario::Scenario;
-use folkmoot_base::format;
 use folkmoot_base::rules::choice::Says;
 use folkmoot_base::rules::route::{Ending, Stage};
 use folkmoot_base::rules::{Asks, Count, Facts, Opening};
