@@ -75,30 +75,30 @@
 //! Problems", 1956). Of two settings with one mean, of which one loses seldom but much, the other is taken for worse in two of three tables
 //! with 20 runs, and in one of ten with 200.
 
-mod apart;
-mod crossing;
+mod crossed_design;
 mod holm;
+mod independent_samples;
 mod jackknife;
 mod mean;
-mod memo;
+mod memoisation;
 mod paired;
 mod paired_shares;
 mod proportion;
 mod quantile;
+mod ranking;
 pub mod sensitivity;
-mod standing;
 mod student;
 
-pub use apart::{apart, apart_yes_no, one_way};
-pub use crossing::Crossing;
+pub use crossed_design::Crossing;
 pub use holm::holm;
+pub use independent_samples::{apart, apart_yes_no, one_way};
 pub use jackknife::jackknife;
 pub use mean::{Error, mean, sd, t_interval};
 pub use paired::{Paired, best, paired};
 pub use paired_shares::paired_yes_no;
 pub use proportion::{exact_bound, proportion, wilson};
 pub use quantile::{quantile, quantile_interval};
-pub use standing::{Sight, is_told, of_means, sights};
+pub use ranking::{Sight, is_told, of_means, sights};
 pub use student::{f_tail, student_quantile, student_tail};
 
 use crate::math;

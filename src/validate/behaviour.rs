@@ -1,7 +1,7 @@
 //! Validates behavioural equilibria and dynamics: volunteers, cascades, opinions, bribes, runs.
 
 use super::VectorError;
-use super::exact::{Signed, long};
+use super::exact_numbers::{Signed, long};
 use super::input::Input;
 use super::kind::Kind;
 use folkmoot_base::power::{self, Fraction};

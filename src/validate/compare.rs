@@ -1,7 +1,7 @@
 //! Compares computed with published values, for only the outputs that a test vector lists.
 
 use super::Mismatch;
-use super::exact;
+use super::exact_numbers;
 use super::read::{Tolerance, Vector};
 use serde_json::Value;
 
@@ -83,10 +83,10 @@ fn same(expected: &Value, got: &Value, tolerance: Tolerance) -> bool {
     }
 }
 
-fn exactly(value: &Value) -> Option<exact::Signed> {
+fn exactly(value: &Value) -> Option<exact_numbers::Signed> {
     match value {
-        Value::Number(number) => exact::signed(&number.to_string()),
-        Value::String(text) => exact::signed(text),
+        Value::Number(number) => exact_numbers::signed(&number.to_string()),
+        Value::String(text) => exact_numbers::signed(text),
         _ => None,
     }
 }
@@ -94,7 +94,7 @@ fn exactly(value: &Value) -> Option<exact::Signed> {
 fn number(value: &Value) -> Option<f64> {
     match value {
         Value::Number(number) => number.as_f64(),
-        Value::String(text) => exact::signed(text).map(exact::Signed::value),
+        Value::String(text) => exact_numbers::signed(text).map(exact_numbers::Signed::value),
         _ => None,
     }
 }

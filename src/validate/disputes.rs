@@ -1,10 +1,10 @@
 //! Validates disputes: bonded claims, and juries with appeals.
 
 use super::VectorError;
-use super::exact::{gain, long};
+use super::exact_numbers::{gain, long};
+use super::external_votes::ticks;
 use super::input::{Input, Names};
 use super::kind::Kind;
-use super::live::ticks;
 use folkmoot_base::power::Fraction;
 use folkmoot_base::rules::dispute::bonds::{self, Answer};
 use folkmoot_base::rules::dispute::claim::{Answers, Dispute};

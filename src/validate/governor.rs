@@ -3,12 +3,12 @@
 
 use super::VectorError;
 use super::accounts::Accounts;
-use super::exact::long;
+use super::exact_numbers::long;
+use super::external_votes::{self, ticks};
 use super::input::Input;
 use super::kind::Kind;
-use super::live::{self, ticks};
-use super::narrow;
-use super::trace::Trace;
+use super::state_machine_trace::Trace;
+use super::weight_scaling;
 use folkmoot_base::rules::deadline::{Early, Late};
 use folkmoot_base::rules::exit::part_of;
 use folkmoot_base::rules::majority::Majority;
@@ -101,10 +101,15 @@ impl<'v> Proposal<'v> {
     /// Returns the rule and the facts to put to it, with the tally and the thresholds replaced by their ranks.
     fn question(&self, now: u64) -> (Vote, Facts<'static>) {
         let ([yes, no, abstain], Thresholds { quorum, rule, super_quorum }) = (self.tally, &self.thresholds);
-        let [yes, no, not_against, quorum, enough] = narrow::ranks([yes, no, yes + abstain, *quorum, super_quorum.unwrap_or(0)]);
+        let [yes, no, not_against, quorum, enough] =
+            weight_scaling::ranks([yes, no, yes + abstain, *quorum, super_quorum.unwrap_or(0)]);
         let early = super_quorum.map_or(Early::Never, |_| Early::Super(Ratio { num: enough.0, den: RANKS }));
         let vote = Vote { early, late: self.late, ..Vote::plain(Some(self.period), rule(quorum), Majority::Half) };
-        let count = Count { yes: live::side(yes), no: live::side(no), abstain: live::side(Weight(not_against.0 - yes.0)) };
+        let count = Count {
+            yes: external_votes::side(yes),
+            no: external_votes::side(no),
+            abstain: external_votes::side(Weight(not_against.0 - yes.0)),
+        };
         let everybody = Side { seats: u32::MAX, weight: Weight(RANKS) };
         let elapsed = ticks(now.saturating_sub(self.snapshot.saturating_add(1)));
         (vote, Facts { elapsed, count, memory: self.memory, tabled: false, ..Facts::all_spoken(everybody) })

@@ -1,7 +1,7 @@
 //! Reads a test vector's inputs by name and type. A missing, mistyped or unused input is an error with its location.
 
 use super::VectorError;
-use super::exact::{self, Signed};
+use super::exact_numbers::{self, Signed};
 use super::read::{malformed, told};
 use folkmoot_base::units::Ratio;
 use serde_json::Value;
@@ -164,7 +164,7 @@ impl<'v> Input<'v> {
 
     /// A number.
     pub fn real(&self) -> Result<f64, VectorError> {
-        let fraction = || exact::signed(self.value.as_str()?).map(Signed::value);
+        let fraction = || exact_numbers::signed(self.value.as_str()?).map(Signed::value);
         self.value.as_f64().or_else(fraction).ok_or_else(|| self.wrong("a number"))
     }
 
@@ -187,7 +187,7 @@ impl<'v> Input<'v> {
             Value::String(text) => Some(text.clone()),
             _ => None,
         };
-        text.and_then(|text| exact::signed(&text)).ok_or_else(|| self.wrong("a number or a fraction such as 3/11"))
+        text.and_then(|text| exact_numbers::signed(&text)).ok_or_else(|| self.wrong("a number or a fraction such as 3/11"))
     }
 
     /// True or false.

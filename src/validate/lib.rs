@@ -33,26 +33,26 @@
 
 mod accounts;
 mod behaviour;
+mod closed_forms;
 mod compare;
 mod disputes;
 mod dual_governance;
-mod engine;
-mod exact;
+mod exact_numbers;
+mod external_votes;
+mod funding;
 mod governor;
 mod input;
 mod kind;
-mod kinds;
-mod live;
 mod mechanisms;
-mod money;
-mod narrow;
 mod power;
 mod read;
+mod registry;
 mod simulation;
 mod snapshot;
+mod state_machine_trace;
 mod tally;
-mod trace;
 mod veto;
+mod weight_scaling;
 
 pub use kind::Basis;
 pub use read::{Tolerance, Vector, read};
@@ -127,7 +127,8 @@ pub struct Coverage {
 /// A kind that is not known.
 pub fn validate(vectors: &[Vector], plan: Option<Plan>) -> Result<Vec<Coverage>, VectorError> {
     let place = |idx: usize| format!("vectors[{idx}] ({})", vectors[idx].id);
-    let kind = |(idx, vector): (usize, &Vector)| kinds::find(&vector.kind).ok_or_else(|| unknown_kind(&place(idx), &vector.kind));
+    let kind =
+        |(idx, vector): (usize, &Vector)| registry::find(&vector.kind).ok_or_else(|| unknown_kind(&place(idx), &vector.kind));
     let kinds = vectors.iter().enumerate().map(kind).collect::<Result<Vec<&Kind>, VectorError>>()?;
     let ask = |idx: usize| ask(kinds[idx], &vectors[idx], &format!("{}.inputs", place(idx)), plan);
     let asked: Vec<Result<Trial, VectorError>> = (0..vectors.len()).into_par_iter().map(ask).collect();
@@ -205,7 +206,7 @@ fn strayed(vector: &Vector, observed: &Observation) -> Mismatch {
 }
 
 fn unknown_kind(place: &str, kind: &str) -> VectorError {
-    let near = kinds::names().max_by(|a, b| strsim::jaro_winkler(a, kind).total_cmp(&strsim::jaro_winkler(b, kind)));
+    let near = registry::names().max_by(|a, b| strsim::jaro_winkler(a, kind).total_cmp(&strsim::jaro_winkler(b, kind)));
     let hint = near.map_or_else(String::new, |near| format!("did you mean `{near}`?"));
     read::malformed(&format!("{place}.kind"), &format!("`{kind}`"), "a known kind of rule", &hint)
 }

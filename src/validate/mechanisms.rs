@@ -1,10 +1,10 @@
 //! Validates delegation, exit and continuous approval.
 
 use super::VectorError;
-use super::exact::long;
+use super::exact_numbers::long;
 use super::input::Input;
 use super::kind::Kind;
-use super::{live, narrow};
+use super::{external_votes, weight_scaling};
 use folkmoot_base::power::{BigUint, Fraction};
 use folkmoot_base::rules::delegation::liquid::follow;
 use folkmoot_base::rules::exit::part_of;
@@ -84,12 +84,12 @@ fn cosmos_tally(given: &Input) -> Result<Value, VectorError> {
     let total: u128 = stakes.iter().map(|stake| stake.amount).sum();
     let carries = |majority: fn(Ratio) -> Majority, share: Ratio, part: u128, whole: u128| {
         let vote = Vote::plain(Some(Ticks(1)), Quorum::None, majority(share));
-        live::split(given, share, [part, whole]).map(|facts| vote.verdict(&facts) == Verdict::Pass)
+        external_votes::split(given, share, [part, whole]).map(|facts| vote.verdict(&facts) == Verdict::Pass)
     };
     let (passes, burns) = if carries(Majority::AtLeastOfCast, Ratio::HALF, spam, voting)? {
         (false, true)
     } else if let Some((quorum, threshold)) = asked {
-        if !Quorum::Participation(quorum).is_met(Rounding::Exact, &live::turnout(given, quorum, [voting, total])?) {
+        if !Quorum::Participation(quorum).is_met(Rounding::Exact, &external_votes::turnout(given, quorum, [voting, total])?) {
             (false, burns_without_quorum)
         } else if carries(Majority::AboveOfCast, vetoed, veto, voting)? {
             (false, burns_by_veto)
@@ -98,7 +98,7 @@ fn cosmos_tally(given: &Input) -> Result<Value, VectorError> {
         }
     } else {
         let review = Optimistic::of(Ticks(0), Objections::WeightAbove(rejected));
-        let [objections, all] = narrow::fraction(given, rejected, [no, total])?.map(live::side);
+        let [objections, all] = weight_scaling::fraction(given, rejected, [no, total])?.map(external_votes::side);
         (total > 0 && review.verdict(&Facts { objections, ..Facts::all_spoken(all) }) == Verdict::Pass, false)
     };
     Ok(json!({

@@ -1,6 +1,6 @@
 //! Parses a file of test vectors and locates its errors.
 
-use super::{VectorError, exact};
+use super::{VectorError, exact_numbers};
 use serde::de::IgnoredAny;
 use serde_json::{Map, Value};
 
@@ -47,7 +47,7 @@ pub fn read(text: &str) -> Result<Vec<Vector>, VectorError> {
         malformed(&place, &format!("text that is not JSON: {}", without_place(&error)), "JSON", "see the shipped file of vectors")
     };
     serde_json::from_str::<IgnoredAny>(text).map_err(unread)?;
-    let file: Value = serde_json::from_str(&exact::keep_long_numbers(text)).map_err(unread)?;
+    let file: Value = serde_json::from_str(&exact_numbers::keep_long_numbers(text)).map_err(unread)?;
     let hint = "the vectors of this version are written for schema `folkmoot-vectors/1`";
     match file.get("schema").and_then(Value::as_str) {
         Some(SCHEMA) => {}

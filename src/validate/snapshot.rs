@@ -1,7 +1,7 @@
 //! Validates ballot counts against Snapshot's.
 
 use super::VectorError;
-use super::exact::long;
+use super::exact_numbers::long;
 use super::input::Input;
 use folkmoot_base::rules::tally::snapshot;
 use folkmoot_base::theory::ballots;

@@ -2,10 +2,10 @@
 
 use super::VectorError;
 use super::compare::Loose;
-use super::exact::long;
+use super::exact_numbers::long;
 use super::input::Input;
 use super::kind::Kind;
-use super::{live, narrow, snapshot};
+use super::{external_votes, snapshot, weight_scaling};
 use folkmoot_base::math;
 use folkmoot_base::rules::deadline::Early;
 use folkmoot_base::rules::fork::Fork;
@@ -53,15 +53,16 @@ fn aragon_majority(given: &Input) -> Result<Value, VectorError> {
     let passes = |vote: &Vote, facts: &Facts| vote.verdict(facts) == Verdict::Pass;
     let (majority, quorum) = (Majority::Above(support), Quorum::Participation(turnout));
     // Each threshold alone, then all of them.
-    let is_supported = passes(&vote(Quorum::None, majority), &live::split(given, support, [yes, yes + no])?);
+    let is_supported = passes(&vote(Quorum::None, majority), &external_votes::split(given, support, [yes, yes + no])?);
     let if_silent_oppose = [yes, all.saturating_sub(abstain).max(yes + no)];
-    let open = Facts { elapsed: Ticks(0), ..live::turnout(given, support, if_silent_oppose)? };
+    let open = Facts { elapsed: Ticks(0), ..external_votes::turnout(given, support, if_silent_oppose)? };
     let is_supported_early = passes(&Vote { early: Early::Carried, ..vote(Quorum::None, majority) }, &open);
-    let has_quorum = quorum.is_met(Rounding::Exact, &live::turnout(given, turnout, [yes + no + abstain, all])?);
-    let is_approved = passes(&vote(Quorum::None, Majority::AtLeastOfAll(approval)), &live::turnout(given, approval, [yes, all])?);
-    let carried = match narrow::unchanged(amounts) {
+    let has_quorum = quorum.is_met(Rounding::Exact, &external_votes::turnout(given, turnout, [yes + no + abstain, all])?);
+    let is_approved =
+        passes(&vote(Quorum::None, Majority::AtLeastOfAll(approval)), &external_votes::turnout(given, approval, [yes, all])?);
+    let carried = match weight_scaling::unchanged(amounts) {
         Some(votes) => {
-            passes(&Vote { approval: Some(approval), early, ..vote(quorum, majority) }, &live::ballots(votes, is_open))
+            passes(&Vote { approval: Some(approval), early, ..vote(quorum, majority) }, &external_votes::ballots(votes, is_open))
         }
         // Larger amounts can be narrowed for one share at a time only.
         None => has_quorum && is_approved && if is_open { early == Early::Carried && is_supported_early } else { is_supported },
@@ -78,17 +79,17 @@ fn aragon_majority(given: &Input) -> Result<Value, VectorError> {
 
 /// Whether enough is left of what there was, after the delay that waits for it.
 fn is_retained(given: &Input, share: Ratio, [now, then]: [u128; 2]) -> Result<bool, VectorError> {
-    let [now, then] = narrow::fraction(given, share, [now, then])?;
+    let [now, then] = weight_scaling::fraction(given, share, [now, then])?;
     let retains = Some(Retains { body: String::new(), weight: Basis::Contribution, share });
     let lock = Timelock { retains, ..Timelock::of(Ticks(1)) };
-    let setting = Setting { still: Some(live::side(now)), ..Setting::default() };
-    let facts = Facts { elapsed: Ticks(1), setting, ..Facts::all_spoken(live::side(then)) };
+    let setting = Setting { still: Some(external_votes::side(now)), ..Setting::default() };
+    let facts = Facts { elapsed: Ticks(1), setting, ..Facts::all_spoken(external_votes::side(then)) };
     Ok(lock.verdict(&facts) == Verdict::Pass)
 }
 
 /// Returns whether more tokens are in favour than against.
 fn has_majority(given: &Input, yes: u128, no: u128) -> Result<bool, VectorError> {
-    let facts = live::split(given, Ratio::HALF, [yes, yes + no])?;
+    let facts = external_votes::split(given, Ratio::HALF, [yes, yes + no])?;
     Ok(Vote::plain(Some(Ticks(1)), Quorum::None, Majority::Half).verdict(&facts) == Verdict::Pass)
 }
 
@@ -128,7 +129,7 @@ fn baal_process(given: &Input) -> Result<Value, VectorError> {
     let (quorum, left) = (percent("quorum_percent")?, percent("min_retention_percent")?);
     let result = if !has_majority(given, yes, no)? {
         "Defeated"
-    } else if !Quorum::For(quorum).is_met(Rounding::Exact, &live::turnout(given, quorum, [yes, shares])?) {
+    } else if !Quorum::For(quorum).is_met(Rounding::Exact, &external_votes::turnout(given, quorum, [yes, shares])?) {
         "Processed-failed(quorum)"
     } else if !is_retained(given, left, [now, then])? {
         "Processed-failed(retention)"
@@ -159,7 +160,7 @@ struct CouncilRule(bool);
 
 impl Draft for CouncilRule {
     fn ticks(&mut self, _: &str, length: Length) -> Ticks {
-        live::ticks(length.0)
+        external_votes::ticks(length.0)
     }
     fn tick(&self) -> Length {
         Length(1)
@@ -196,14 +197,14 @@ fn safe_admin(given: &Input) -> Result<Value, VectorError> {
 /// A stage is a council of bodies, which may go on until its longest stay is over.
 fn staged(given: &Input) -> Result<Value, VectorError> {
     let whole = |key: &str| given.get(key)?.whole();
-    let length = |key: &str| whole(key).map(live::ticks);
+    let length = |key: &str| whole(key).map(external_votes::ticks);
     let number = |key: &str| whole(key).map(|number| u32::try_from(number).unwrap_or(u32::MAX));
     let (not_before, longest, veto_for) = (Some(length("min_advance")?), whole("max_advance")?, Some(length("vote_duration")?));
     let (approvals, vetoes) = (number("approval_threshold")?, Some(number("veto_threshold")?).filter(|vetoes| *vetoes > 0));
     let council = Council { not_before, vetoes, veto_for, ..Council::of(approvals) };
     let (entered, now) = (whole("last_transition")?, whole("t")?);
     let spoken = heads(number("approvals")?, number("vetoes")?);
-    let may_go_on = |elapsed: u64| council.verdict(&Facts { elapsed: live::ticks(elapsed), ..spoken }) == Verdict::Pass;
+    let may_go_on = |elapsed: u64| council.verdict(&Facts { elapsed: external_votes::ticks(elapsed), ..spoken }) == Verdict::Pass;
     Ok(json!({ "state": match now.checked_sub(entered) {
         Some(elapsed) if elapsed > longest => "Expired",
         Some(elapsed) if may_go_on(elapsed) => "Advanceable",
@@ -271,7 +272,7 @@ fn participation_ema(given: &Input) -> Result<Value, VectorError> {
     let asked = if course.is_empty() { vec![usual] } else { course.clone() };
     let whole = Weight(1_000_000_000_000_000_000);
     let quorum = |usual: Ratio| {
-        let facts = Facts { usual_turnout: usual, ..Facts::all_spoken(live::side(whole)) };
+        let facts = Facts { usual_turnout: usual, ..Facts::all_spoken(external_votes::side(whole)) };
         Quorum::FollowsTurnout { min, max }.gap(Rounding::Exact, &facts).needed.votes() / whole.votes()
     };
     let quorum: Vec<f64> = asked.into_iter().map(quorum).collect();

@@ -2,12 +2,12 @@
 
 use super::VectorError;
 use super::accounts::Accounts;
-use super::exact::long;
+use super::exact_numbers::long;
+use super::external_votes::{self, ticks};
 use super::input::Input;
 use super::kind::Kind;
-use super::live::{self, ticks};
-use super::narrow;
-use super::trace::Trace;
+use super::state_machine_trace::Trace;
+use super::weight_scaling;
 use folkmoot_base::power::Fraction;
 use folkmoot_base::rules::optimistic::{Bites, GroupTier, Objections};
 use folkmoot_base::rules::{Facts, GroupFacts, Optimistic, Rule, Side, Verdict};
@@ -29,7 +29,7 @@ fn review(window: Ticks, objections: Objections, bites: Bites) -> Optimistic {
 
 /// What a review says after so much time, with these objections.
 fn after(rule: &Optimistic, elapsed: Ticks, objections: Weight, all: Weight) -> Verdict {
-    rule.verdict(&Facts { elapsed, objections: live::side(objections), ..Facts::all_spoken(live::side(all)) })
+    rule.verdict(&Facts { elapsed, objections: external_votes::side(objections), ..Facts::all_spoken(external_votes::side(all)) })
 }
 
 /// Aragon counts shares in millionths.
@@ -54,7 +54,7 @@ fn aragon_veto<'v>(given: &Input<'v>) -> Result<Value, VectorError> {
     let (share, window) = (Ratio { num, den: MILLION }, ticks(end.saturating_sub(start)));
     let rule = review(window, Objections::Weight(share), Bites::AtEnd);
     let verdict = |elapsed: Ticks, tally: u128| {
-        let [tally, all] = narrow::fraction(given, share, [tally, power]).expect("the share has six decimals");
+        let [tally, all] = weight_scaling::fraction(given, share, [tally, power]).expect("the share has six decimals");
         after(&rule, elapsed, tally, all)
     };
     let is_vetoed = |tally: u128| verdict(window, tally) == Verdict::Block;
@@ -102,7 +102,7 @@ fn aragon_veto<'v>(given: &Input<'v>) -> Result<Value, VectorError> {
 fn snapshot_x_status(given: &Input) -> Result<Value, VectorError> {
     let whole = |key: &str| given.get(key)?.whole();
     let (now, start, min_end, end) = (whole("t")?, whole("start")?, whole("min_end")?, whole("max_end")?);
-    let [quorum, against] = narrow::ranks(given.tokens_at(["quorum", "votes_against"])?);
+    let [quorum, against] = weight_scaling::ranks(given.tokens_at(["quorum", "votes_against"])?);
     let rule = review(ticks(end.saturating_sub(start)), Objections::Votes(quorum), Bites::AtOnce);
     Ok(json!({ "status": match after(&rule, ticks(now.saturating_sub(start)), against, against) {
         Verdict::Block => "Rejected",
@@ -123,7 +123,7 @@ fn stakeholder_veto(given: &Input) -> Result<Value, VectorError> {
     let shares = given.get("veto_share_by_group")?.entries()?;
     let group = |(_, share): &(&str, Input)| {
         let Ratio { num, den } = share.exact()?;
-        let (electorate, objections) = (live::side(Weight(den)), live::side(Weight(num)));
+        let (electorate, objections) = (external_votes::side(Weight(den)), external_votes::side(Weight(num)));
         Ok(GroupFacts { electorate, objections, ..GroupFacts::default() })
     };
     let groups = shares.iter().map(group).collect::<Result<Vec<GroupFacts>, VectorError>>()?;

@@ -11,7 +11,7 @@
 //!
 //! One uniform number per variate, by inversion: a change of a distribution's parameter moves its values monotonically.
 
-mod block;
+mod chacha_block;
 mod distribution;
 
 pub use distribution::{Distribution, MOST};
@@ -242,7 +242,7 @@ impl Stream {
     pub fn uniform(&mut self) -> f64 {
         let wanted = self.at / BLOCK;
         if wanted != self.block {
-            self.numbers = block::block(&self.key, wanted, self.nonce);
+            self.numbers = chacha_block::block(&self.key, wanted, self.nonce);
             self.block = wanted;
         }
         let number = self.numbers[(self.at % BLOCK) as usize];

@@ -1,8 +1,8 @@
 //! Banzhaf power and Coleman's three indices: how often a player is pivotal when all coalitions are equally likely.
 
-use super::census::swings;
+use super::exact_counting::swings;
 use super::game::Game;
-use super::reduced::Reduction;
+use super::game_reduction::Reduction;
 use super::swings::Swings;
 use super::{Estimate, Method};
 use crate::math::fraction::{Fraction, quotient};

@@ -13,57 +13,57 @@
 //! ```
 //!
 //! ```text
-//!   Game ---- reduced ----+-- table    every weight below the quota       } how many coalitions
-//!   (weights, quota)      +-- halves   any weights, few players           } of a size are lighter
-//!                         +-- heads    any weights, few different ones    } than a limit
-//!                         +-- sample   all the rest, with an interval
+//!   Game -- game_reduction --+-- dynamic_programming  every weight below the quota      } how many coalitions
+//!   (weights, quota)         +-- meet_in_middle       any weights, few players          } of a size are lighter
+//!                            +-- class_counting       any weights, few different ones   } than a limit
+//!                            +-- sampling             all the rest, with an interval
 //! ```
 //!
 //! ```text
-//!   rules::Mechanism, seats -- stage --> Body (who wins together, and what that does) -- profile --> Power
-//!   rules::Route, seats ------ compound --> Compound (the whole route of a decision) ----------> PowerTable
+//!   rules::Mechanism, seats - stage_game -> Body (who wins together, and what that does) -- profile --> Power
+//!   rules::Route, seats ------- compound --> Compound (the whole route of a decision) ----------> PowerTable
 //! ```
 //!
-//! Functions here are pure: no world and no I/O. Only `sample` draws, from the addressed stream that its caller hands in.
+//! Functions here are pure: no world and no I/O. Only `sampling` draws, from the addressed stream that its caller hands in.
 //!
 //! # Why
 //! `num-bigint` because coalitions of `n` players number 2^n and Shapley-Shubik divides by n!: exact fractions need products,
 //! quotients and greatest common divisors of thousands of bits, which is more than forty lines of our own.
 
 mod banzhaf;
-mod census;
+mod class_counting;
 mod compound;
 mod concentration;
+mod dynamic_programming;
+mod enumerated_game;
+mod exact_counting;
 mod game;
-mod halves;
-mod heads;
-mod jury;
-#[cfg(test)]
-mod laws;
-mod listed;
+mod game_reduction;
+mod jury_theorems;
+mod meet_in_middle;
 mod profile;
-mod reduced;
-mod sample;
+#[cfg(test)]
+mod property_tests;
+mod sampling;
 mod shapley;
-mod stage;
+mod stage_game;
 mod swings;
-mod table;
-mod tiered;
-mod wide;
+mod two_tier_game;
+mod wide_counter;
 
 pub use crate::math::fraction::Fraction;
 pub use banzhaf::{Banzhaf, Counts};
 pub use compound::{Assembly, Compound, Indices, PowerTable, Seating};
 pub use concentration::{Concentration, fewest, largest_first};
+pub use enumerated_game::{Listed, Minimal};
 pub use game::{Game, GameError};
-pub use jury::{expert_weights, majority_correct, penrose_approximation, penrose_pivot, weighted_correct};
-pub use listed::{Listed, Minimal};
+pub use jury_theorems::{expert_weights, majority_correct, penrose_approximation, penrose_pivot, weighted_correct};
 pub use num_bigint::BigUint;
 pub use profile::{Acts, Body, Form, Power};
-pub use sample::{sampled_banzhaf, sampled_shapley};
+pub use sampling::{sampled_banzhaf, sampled_shapley};
 pub use shapley::Shapley;
-pub use stage::{Seat, at_rest, passes};
-pub use tiered::{Tier, Tiered};
+pub use stage_game::{Seat, at_rest, passes};
+pub use two_tier_game::{Tier, Tiered};
 
 /// How a number was found.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize)]

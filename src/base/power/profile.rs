@@ -2,10 +2,10 @@
 
 use super::Estimate;
 use super::banzhaf::Banzhaf;
+use super::enumerated_game::{Listed, Minimal};
 use super::game::Game;
-use super::listed::{Listed, Minimal};
 use super::shapley::Shapley;
-use super::tiered::Tiered;
+use super::two_tier_game::Tiered;
 use crate::dice::Stream;
 use std::collections::BTreeMap;
 

@@ -1,8 +1,8 @@
 //! Shapley-Shubik power: how often a player is pivotal when all join in a random order.
 
-use super::census::swings;
+use super::exact_counting::swings;
 use super::game::Game;
-use super::reduced::Reduction;
+use super::game_reduction::Reduction;
 use super::swings::Swings;
 use super::{Estimate, Method};
 use crate::math::fraction::Fraction;

@@ -5,9 +5,9 @@
 //!                                               -> the others: lapsed (or revised, and in the next round)
 //! ```
 
-use super::draft::one;
 use super::quorum::QuorumBase;
 use super::quorum_check::{QuorumCheck, share_below};
+use super::resolve::one;
 use super::tally::run_off::run_off;
 use super::tally::snapshot::{add_up, last_round};
 use super::weight::{Basis, Curve};

@@ -1,9 +1,9 @@
 //! The consent rule: a proposal passes if nobody has a reasoned objection.
 
-use super::defect::Defect;
-use super::draft::one;
+use super::drafting_errors::Defect;
 use super::objection::Test;
 use super::optimistic::{Ground, nobody};
+use super::resolve::one;
 use super::{Article, Asks, Draft, Electors, Facts, Opening, Resolve, Rule, Verdict};
 use crate::text::{Prose, count, counted};
 use schemars::JsonSchema;

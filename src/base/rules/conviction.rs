@@ -1,8 +1,8 @@
 //! Conviction voting: support grows the longer it stays, and the threshold rises with the share of the pool requested.
 
-use super::draft::{a_fifth, nothing};
+use super::resolve::{a_fifth, nothing};
 use super::weight::Basis;
-use super::wide::Wide;
+use super::wide_product::Wide;
 use super::{Article, Count, Draft, Facts, Memory, Opening, Play, Resolve, Rule, Tempo, Verdict, Weighting};
 use crate::text::{Prose, exact_part};
 use crate::theory::conviction::keeps;

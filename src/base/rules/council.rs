@@ -1,6 +1,6 @@
 //! The council rule: m of n approvals, optionally with k vetoes; or a required number of committees, each m of n.
 
-use super::defect::{Defect, Flaw};
+use super::drafting_errors::{Defect, Flaw};
 use super::quorum::QuorumBase;
 use super::quorum_check::QuorumCheck;
 use super::{Article, Draft, Electors, Facts, Opening, Play, Resolve, Rule, Side, Tempo, Verdict};

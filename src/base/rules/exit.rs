@@ -8,7 +8,7 @@
 //!
 //! What is committed to work stays; only free money can be claimed. Money is floored to its unit, the dust stays behind.
 
-use super::draft::{a_fifth, nothing};
+use super::resolve::{a_fifth, nothing};
 use crate::text::{Prose, exact_part};
 use crate::units::{Money, Ratio, Tick, Ticks};
 use crate::written::{Length, Threshold};

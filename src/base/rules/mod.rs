@@ -16,10 +16,9 @@ pub mod consent;
 pub mod conviction;
 pub mod council;
 pub mod deadline;
-mod defect;
 pub mod delegation;
 pub mod dispute;
-mod draft;
+mod drafting_errors;
 pub mod dual_governance;
 pub mod election;
 pub mod executive;
@@ -33,6 +32,7 @@ pub mod optimistic;
 pub mod quorum;
 mod quorum_check;
 pub mod reputation;
+mod resolve;
 pub mod round;
 pub mod route;
 mod rule;
@@ -42,23 +42,22 @@ pub mod turnout;
 pub mod veto;
 pub mod vote;
 pub mod weight;
-mod wide;
+mod wide_product;
 
 #[cfg(test)]
 mod exhaustive;
 #[cfg(test)]
 mod fixture;
 #[cfg(test)]
-mod laws;
+mod property_tests;
 
 pub use choice::Choice;
 pub use consent::Consent;
 pub use conviction::Conviction;
 pub use council::Council;
-pub use defect::{Defect, Flaw};
 pub use dispute::claim::Dispute;
 pub use dispute::jury::Jury;
-pub use draft::{Draft, Electors, Resolve};
+pub use drafting_errors::{Defect, Flaw};
 pub use executive::Executive;
 pub use exit::Exit;
 pub use federation::Federation;
@@ -66,6 +65,7 @@ pub use hat::Hat;
 pub use optimistic::Optimistic;
 pub use quorum_check::{QuorumCheck, share_below};
 pub use reputation::Reputation;
+pub use resolve::{Draft, Electors, Resolve};
 pub use round::Round;
 pub use route::{Ending, Guard, Next, Route, Stage, Step};
 pub use rule::{Article, Asks, Enough, Mechanism, Opening, Play, Rule, Tempo};

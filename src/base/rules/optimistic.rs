@@ -1,6 +1,6 @@
 //! Optimistic review: a proposal passes unless objected to.
 
-use super::defect::{Defect, Flaw};
+use super::drafting_errors::{Defect, Flaw};
 use super::weight::{Basis, Curve};
 use super::{
     Article, Asks, Draft, Electors, Enough, Facts, GroupFacts, Opening, Play, Resolve, Rule, Side, Tempo, Verdict, Weighting,

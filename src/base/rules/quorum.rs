@@ -4,7 +4,7 @@
 //! definition alone moves the share of votes that reach a result by factors (see [`crate::theory::active_vote`]).
 
 use super::turnout::Dynamic;
-use super::wide::Wide;
+use super::wide_product::Wide;
 use super::{Facts, Side};
 use crate::text::{Prose, at_least, exact_part, part};
 use crate::units::{Ratio, Weight};

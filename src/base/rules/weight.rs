@@ -7,7 +7,7 @@
 //!   holding -- basis --> votes -- curve --> (federation of the body) -- cap --> weight
 //! ```
 
-use super::wide::Wide;
+use super::wide_product::Wide;
 use crate::text::{Prose, exact_part};
 use crate::units::{Ratio, Weight};
 use schemars::JsonSchema;

@@ -1,6 +1,6 @@
 //! Sample quantiles and their intervals.
 
-use super::memo::Memo;
+use super::memoisation::Memo;
 use super::{Interval, Method};
 use crate::theory::binomial;
 

@@ -1,6 +1,6 @@
 //! Student's t distribution, for the standardised mean of a small sample.
 
-use super::memo::Memo;
+use super::memoisation::Memo;
 use crate::math;
 
 /// The value that a Student variate stays within, on both sides of 0, with probability `level`.

@@ -4,19 +4,19 @@
 //!
 #![doc = include_str!("../odd/concepts.md")]
 
-mod candour;
-mod choosing;
+mod ballots_and_objections;
+mod disclosure;
 mod electing;
+mod joint_ballot;
 mod judging;
 mod leaving;
 mod opinion;
 mod proposer;
 mod protesting;
-mod voice;
 
-pub use candour::speak_up;
-pub use choosing::choose;
+pub use disclosure::speak_up;
 pub use electing::{elect, want_recall};
+pub use joint_ballot::choose;
 pub use leaving::decide as decide_to_leave;
 pub use opinion::Opinion;
 pub use proposer::{shade, wants_to_submit};
@@ -33,9 +33,9 @@ pub fn decide(view: View, fresh: &[(PartyId, Slot)], hearings: &[Hearing], inten
         let (first, slot) = readers[0];
         let matter = view.matter(slot);
         let crowd = view.crowd(view.group(first), matter.source);
-        intents.extend(readers.iter().filter_map(|(party, _)| voice::act(view, *party, &matter, &crowd)));
+        intents.extend(readers.iter().filter_map(|(party, _)| ballots_and_objections::act(view, *party, &matter, &crowd)));
         if matter.asks == Asks::Nothing {
-            let teller = readers.iter().find(|(party, _)| candour::tells(view, *party, &matter));
+            let teller = readers.iter().find(|(party, _)| disclosure::tells(view, *party, &matter));
             intents.extend(teller.map(|(party, _)| Intent::Tell(*party, slot)));
         }
     }

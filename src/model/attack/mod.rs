@@ -16,18 +16,18 @@ pub mod bribe;
 pub mod buy_weight;
 pub mod flood;
 pub mod lie_low;
+mod observations_and_orders;
 pub mod obstruct;
 pub mod pace;
 pub mod quit;
 pub mod recruit;
-mod scheme;
+mod search_interface;
 pub mod self_deal;
-mod sketch;
 pub mod split;
 pub mod take_turns;
 
-pub use scheme::{Escort, Experience, Lookout, Pick, Request, Scheme};
-pub use sketch::{Chamber, Dial, Role, Target, Wording};
+pub use observations_and_orders::{Escort, Experience, Lookout, Pick, Request, Scheme};
+pub use search_interface::{Chamber, Dial, Role, Target, Wording};
 
 use folkmoot_base::rules::Draft;
 use folkmoot_base::units::{BodyId, Money, Ratio, Weight};

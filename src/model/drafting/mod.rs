@@ -12,16 +12,16 @@
 //! Turnout is measured in the engine. It depends on reading queues, earlier stages, the stakes and delegation: a formula would
 //! be a second model, and disagree with the first.
 
-mod clocks;
-mod decisive;
-mod money;
+mod dominant_seat;
+mod overload;
 mod pilot;
-mod queues;
-mod reach;
-mod seats;
+mod runway;
 mod stage_context;
 mod stage_pilot;
+mod time_limits;
 mod turnout;
+mod unreachable_outcomes;
+mod unused_stages;
 
 use crate::engine::Simulation;
 use crate::scenario::{Body, BodyKind, Document, Problem, Scenario};
@@ -42,17 +42,17 @@ pub(crate) fn review(scenario: &Scenario, document: &Document, warnings: &mut Ve
     let trial = pilot.survey(&honest);
     let mut defects = scenario.gaps(true);
     defects.extend(scenario.kinds.iter().flat_map(|kind| kind.overlaps(&scenario.currency)));
-    defects.extend(reach::defects(scenario, &trial, &mut pilot));
+    defects.extend(unused_stages::defects(scenario, &trial, &mut pilot));
     defects.extend(at_the_start(scenario));
     let (observed, untried) = turnout::defects(&honest, &trial, &mut pilot, &defects);
     defects.extend(observed);
-    defects.extend(money::runway(scenario, &trial));
+    defects.extend(runway::runway(scenario, &trial));
     for problem in defects.into_iter().map(|defect| document.warning(defect)) {
         if !warnings.iter().any(|told| told.flaw == problem.flaw && told.span == problem.span && told.text == problem.text) {
             warnings.push(problem);
         }
     }
-    warnings.extend(queues::warnings(scenario, &trial, document));
+    warnings.extend(overload::warnings(scenario, &trial, document));
     untried
 }
 
@@ -65,20 +65,20 @@ fn honest(mut scenario: Scenario) -> Scenario {
 pub fn at_the_start(scenario: &Scenario) -> Vec<Defect> {
     let look = |sim: &Simulation| {
         let (world, venues) = (sim.world(), StageContext::all(scenario));
-        let mut found = seats::unheld(world);
-        found.extend(clocks::void_meetings(world));
+        let mut found = unreachable_outcomes::unheld(world);
+        found.extend(time_limits::void_meetings(world));
         found.extend(
             venues
                 .iter()
-                .flat_map(|venue| [clocks::cut_short(venue), clocks::outlasting(venue), clocks::office(venue)])
+                .flat_map(|venue| [time_limits::cut_short(venue), time_limits::outlasting(venue), time_limits::office(venue)])
                 .flatten(),
         );
-        found.extend(venues.iter().filter_map(|venue| clocks::lone_attender(world, venue)));
-        found.extend(venues.iter().flat_map(|venue| seats::defects(world, venue)));
+        found.extend(venues.iter().filter_map(|venue| time_limits::lone_attender(world, venue)));
+        found.extend(venues.iter().flat_map(|venue| unreachable_outcomes::defects(world, venue)));
         found
     };
     let mut sim = Simulation::new(scenario, 0);
-    let (mut found, mut decisive) = (look(&sim), decisive::all(sim.world()));
+    let (mut found, mut decisive) = (look(&sim), dominant_seat::all(sim.world()));
     for replicate in 1..SEATINGS {
         if found.is_empty() && decisive.is_empty() {
             break;
@@ -88,7 +88,7 @@ pub fn at_the_start(scenario: &Scenario) -> Vec<Defect> {
         found.retain(|defect| again.iter().any(|other| (other.flaw, &other.path) == (defect.flaw, &defect.path)));
         decisive.retain_mut(|seat| seat.recurs(sim.world()));
     }
-    found.extend(decisive::defects(scenario, &decisive));
+    found.extend(dominant_seat::defects(scenario, &decisive));
     found
 }
 

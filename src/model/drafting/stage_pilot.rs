@@ -4,8 +4,8 @@
 //! singly and are never paid, so that the pilot does not fill reading queues or drain the treasury.
 
 use super::pilot::Observations;
-use super::reach::ways;
 use super::stage_context::StageContext;
+use super::unused_stages::ways;
 use crate::control::{CostBand, bands};
 use crate::scenario::{Distribution, Scenario};
 use folkmoot_base::rules::Next;

@@ -4,35 +4,35 @@
 //! A metric reads a [`Record`], which reads events and columns. It never changes a run. Absent is `None`, never 0.
 
 mod autonomy;
-mod balance;
 mod blockers;
 mod by_group;
 mod by_kind;
 mod capture;
-mod family;
-mod groups;
-mod history;
-mod indices;
+mod column_families;
+mod funder_influence;
+mod group_record;
+mod member_record;
 mod money;
-mod pivots;
-mod pool;
 mod power;
-mod pull;
+mod power_balance;
+mod power_indices;
+mod proposal_history;
 mod quality;
 mod record;
-mod society;
+mod role_counts;
 mod stages;
 mod throughput;
+mod treasury;
 mod weights;
 
 pub use by_kind::{WAIT_OF_KIND, waits_by_kind};
-pub use family::{Column, Columns, Family, Over, clash};
-pub use groups::{Groups, imbalance};
-pub use history::History;
-pub use pivots::Pivots;
-pub use pull::Pull;
+pub use column_families::{Column, Columns, Family, Over, clash};
+pub use funder_influence::Pull;
+pub use group_record::{Groups, imbalance};
+pub use member_record::Society;
+pub use proposal_history::History;
 pub use record::Record;
-pub use society::Society;
+pub use role_counts::Pivots;
 pub use stages::{StageCounts, StageLedger, StageTotals};
 pub use weights::Weights;
 
@@ -229,9 +229,9 @@ pub fn all() -> impl Iterator<Item = &'static Metric> {
         autonomy::METRICS,
         capture::METRICS,
         money::METRICS,
-        indices::METRICS,
-        pool::METRICS,
-        balance::METRICS,
+        power_indices::METRICS,
+        treasury::METRICS,
+        power_balance::METRICS,
         money::MISSING,
     ]
     .into_iter()

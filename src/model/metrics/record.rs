@@ -2,7 +2,7 @@
 //!
 //! A record reads events and columns after each tick and never touches the run. It is as long as the list of proposals.
 
-use super::pivots::tells_parts;
+use super::role_counts::tells_parts;
 use super::{Groups, History, Pull, Society, Weights};
 use crate::event::Event;
 use crate::reuse::Reuse;

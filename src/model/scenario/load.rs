@@ -4,7 +4,7 @@ use super::document::Document;
 use super::file::{AdversaryFile, ScenarioFile};
 use super::problem::{Problem, Problems, Severity};
 use super::result_tables::Tables;
-use super::{Scenario, ambiguous_numbers, read, report, resolve, retired, set, table, write};
+use super::{Scenario, ambiguous_numbers, member_table, read, report, resolve, retired, set, write};
 use crate::input::{MAX_ROWS, TooLarge};
 use serde::Deserialize;
 use std::cell::LazyCell;
@@ -149,7 +149,7 @@ fn tables(folder: Option<&Path>, document: &Document, file: &mut ScenarioFile, p
                 wrong(format!("there is no table `{}`", path.display()), "the path is relative to the scenario's folder")
             }
             Some(path) => {
-                match table::read_table(&path, &path.display().to_string(), &group.columns.take().unwrap_or_default()) {
+                match member_table::read_table(&path, &path.display().to_string(), &group.columns.take().unwrap_or_default()) {
                     Ok((members, _)) if n_rows + members.len() > MAX_ROWS => {
                         n_rows += members.len();
                         let message =

@@ -8,6 +8,7 @@ mod diagnostics;
 mod estimates;
 mod file;
 pub(crate) mod load;
+mod member_table;
 mod optional_keys;
 mod parameters;
 mod preset;
@@ -20,7 +21,6 @@ pub mod report;
 mod resolve;
 pub(crate) mod result_tables;
 mod syntax;
-mod table;
 
 mod organisation;
 
@@ -53,8 +53,8 @@ pub use variations::{Knob, NO_RUN_READS, knobs, places};
 pub use ambiguous_numbers::{doubtful, has_two_meanings, is_thousands, plainly};
 pub use document::{Document, Node, entries};
 pub use error_messages::nearest_or_all;
-pub use file::held::TokenAmount;
 pub use file::people::{BenefitsFrom, Group, Trust};
+pub use file::token_amount::TokenAmount;
 pub use file::work::{Meetings, Motivation};
 pub use file::{Hours, Law, Length, Number, Positive, Seed, Space, Value};
 pub use file::{MECHANISMS, ratio_of};

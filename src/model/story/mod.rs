@@ -11,28 +11,28 @@
 //! This is a separate module because events do not interpret, metrics read numbers and the command line only prints. Both
 //! `trace` and the comparison of rule sets narrate, so neither can own it.
 
+mod attack_plan;
+mod ballot_weight;
 pub mod constitution;
 pub mod control;
-mod ending;
-mod facts;
-mod moment;
+mod event_fields;
+mod event_grouping;
+mod event_sentences;
+mod member_actions;
 mod names;
-mod party;
-mod plan;
-mod rules;
-mod sentence;
-mod sum;
-mod tally;
-mod teller;
-mod weight;
+mod narrator;
+mod rule_summary;
+mod stage_outcome;
+mod stage_tally;
+mod summary;
 pub mod words;
 
-pub use ending::told as ended;
-pub use facts::{facts, name, outcome_word};
-pub use moment::{Moment, Strand, party as party_of, proposal as proposal_of, strands};
+pub use attack_plan::plan_in_words;
+pub use event_fields::{facts, name, outcome_word};
+pub use event_grouping::{Moment, Strand, party as party_of, proposal as proposal_of, strands};
+pub use event_sentences::Scene;
 pub use names::Names;
-pub use plan::plan_in_words;
-pub use rules::{admission, members, rules};
-pub use sentence::Scene;
-pub use tally::{Tallies, Tally};
-pub use teller::{Focus, Teller};
+pub use narrator::{Focus, Teller};
+pub use rule_summary::{admission, members, rules};
+pub use stage_outcome::told as ended;
+pub use stage_tally::{Tallies, Tally};

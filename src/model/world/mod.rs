@@ -38,7 +38,7 @@ pub use decisions::slot::Slot;
 pub use decisions::submission::Idea;
 pub use invariants::Breach;
 pub use members::ideal_points::Ideals;
-pub use members::parties::{Judging, Parties};
+pub use members::member_table::{Judging, Parties};
 pub use members::seats::{Seats, StageRow};
 pub use money::treasury::{Funder, Treasury};
 pub use view::{Crowd, Evidence, Matter, Sight, View};
@@ -68,7 +68,7 @@ pub struct World<'s> {
     // Who decides, and with what attention.
     ideals: members::ideal_points::Ideals,
     seats: members::seats::Seats,
-    locks: decisions::locks::Locks,
+    locks: decisions::deadlocks::Locks,
     elected_seats: members::elections::ElectedSeats,
     delegates: members::delegated_votes::Delegates,
     panel: members::drawn_panels::Panel,

@@ -18,19 +18,19 @@
 //! coverage, density and quasi-p values; peeling and pasting go step by step like EMA Workbench 2.5's `Prim` with its defaults.
 
 mod bounds;
+mod box_selection;
 mod cases;
-mod choose;
-mod find;
-mod order;
 mod peel;
-mod proof;
+mod permutation_tests;
+mod prim_search;
+mod sorted_inputs;
 mod trajectory;
 mod tree;
 
 pub use bounds::{Bounds, Limit};
+pub use box_selection::Criterion;
 pub use cases::{CaseCount, Cases, Input, InputValues};
-pub use choose::Criterion;
-pub use find::{DeadEnd, Discovery, FinalBox, Holdout, Search, discover};
-pub use proof::{Restriction, SEARCHES, restrictions};
+pub use permutation_tests::{Restriction, SEARCHES, restrictions};
+pub use prim_search::{DeadEnd, Discovery, FinalBox, Holdout, Search, discover};
 pub use trajectory::{Patience, Step, trajectory};
 pub use tree::{Growth, Node, Parting, tree};

@@ -2,7 +2,7 @@
 
 use super::bounds::{Bounds, Limit};
 use super::cases::{CaseCount, Cases, InputValues};
-use super::order::{Ranks, Tie, cut_above, cut_below};
+use super::sorted_inputs::{Ranks, Tie, cut_above, cut_below};
 
 /// A box that may come next.
 pub struct Candidate {

@@ -2,8 +2,8 @@
 
 use super::bounds::Bounds;
 use super::cases::{CaseCount, Cases};
-use super::order::Ranks;
 use super::peel::{Candidate, Context};
+use super::sorted_inputs::Ranks;
 
 /// How patiently a box is peeled.
 #[derive(Clone, Copy, Debug, PartialEq)]

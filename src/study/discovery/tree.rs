@@ -6,8 +6,8 @@
 
 use super::bounds::{Bounds, Limit};
 use super::cases::{CaseCount, Cases, InputValues};
-use super::order::Ranks;
-use super::proof::share;
+use super::permutation_tests::share;
+use super::sorted_inputs::Ranks;
 use folkmoot_base::dice::{Dice, Key};
 use std::ops::Add;
 

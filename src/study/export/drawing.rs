@@ -1,6 +1,6 @@
 //! Renders plot data as SVG or PNG, or reports that this build has no support for plots.
 
-use super::picture::Picture;
+use super::plot_data::Picture;
 use super::survey::Survey;
 use crate::error::Error;
 use crate::folder::Kind;

@@ -5,17 +5,17 @@
 pub mod answers;
 pub mod brief;
 mod drawing;
-mod finish;
-mod picture;
+mod final_outputs;
 #[cfg(feature = "plots")]
 mod plot;
-mod plots;
+mod plot_data;
+mod plot_formats;
 pub mod survey;
 pub mod sweep;
 
 pub use drawing::Drawing;
-pub use finish::finish;
-pub use picture::{
+pub use final_outputs::finish;
+pub use plot_data::{
     Bar, BarEnd, Beside, Chart, Dot, Effect, Head, Influence, Peel, Picture, Plane, Ranking, Region, Side, Spot, Track,
 };
-pub use plots::Plots;
+pub use plot_formats::Plots;

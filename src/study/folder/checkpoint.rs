@@ -1,7 +1,7 @@
 //! Checkpoints a study so that an interruption loses no step: a line identifying the study, then one sealed JSON line per step.
 //! JSON readers may round numbers, so floats that must round-trip are stored as their bits.
 
-use super::atomic;
+use super::atomic_write;
 use super::lock::Lock;
 use crate::error::{Error, refusal};
 use crate::runs::seal;
@@ -41,7 +41,7 @@ impl<T: Serialize + DeserializeOwned> Checkpoint<T> {
         let path = folder.join(subject.file);
         // Not the lock of the folder, which is taken to deliver the results while the checkpoint is still open.
         let _lock = Lock::take(folder, &format!(".{}.lock.tmp", subject.file.trim_start_matches('.')), 0)?;
-        let file = atomic::open(&path)?;
+        let file = atomic_write::open(&path)?;
         let mut kept = Checkpoint { path, file, _lock, steps: PhantomData };
         let (steps, whole) = if resume { kept.read(subject, fits)? } else { (Vec::new(), 0) };
         let cut = kept.file.set_len(whole).and_then(|()| kept.file.seek(SeekFrom::Start(whole)));

@@ -11,11 +11,11 @@
 //! Starting over first records what will be run; only once that is on disk are old results removed, and only files that Folkmoot
 //! wrote (see `owned_files`). The folder itself may be a link, but no link inside it is followed.
 
+use super::file_names::{BLOCKS, EARLIER, MANIFEST, RUNS, SIDECAR};
 use super::lock::Lock;
 use super::manifest::{Manifest, State};
-use super::names::{BLOCKS, EARLIER, MANIFEST, RUNS, SIDECAR};
 use super::owned_files::{self, DERIVED, Hashes, OTHERS};
-use super::{CHECKPOINT, STAGES, SUMMARY, WITHOUT, atomic};
+use super::{CHECKPOINT, STAGES, SUMMARY, WITHOUT, atomic_write};
 use crate::error::{Error, refusal};
 use crate::runs::{Identity, identity};
 use std::fs::{self, File};
@@ -117,10 +117,10 @@ impl Folder {
     /// When the disk refuses. What there was is still there if it did not take the new files.
     pub fn begin(&self, manifest: &Manifest, inputs: &[(&str, &[u8])]) -> Result<Vec<PathBuf>, Error> {
         let text = manifest.text();
-        let mut ready = atomic::Ready::default();
+        let mut ready = atomic_write::Ready::default();
         for (name, bytes) in inputs.iter().chain([&(MANIFEST, text.as_bytes())]) {
             let path = self.path.join(name);
-            ready.add(&path, atomic::writing(&path, bytes))?;
+            ready.add(&path, atomic_write::writing(&path, bytes))?;
         }
         let mut aside = Vec::new();
         for name in owned_files::names().filter(|name| *name != MANIFEST) {
@@ -130,8 +130,8 @@ impl Folder {
             match input {
                 // What is an input is replaced by it in the end, so that one of the two is always there.
                 Some(bytes) if self.may_go(name) || fs::read(&path).is_ok_and(|there| there == bytes) => {}
-                None if self.may_go(name) => atomic::remove(&path)?,
-                _ if is_needed() && !owned_files::is_beyond_link(&self.path, name) => aside.push(atomic::set_aside(&path)?),
+                None if self.may_go(name) => atomic_write::remove(&path)?,
+                _ if is_needed() && !owned_files::is_beyond_link(&self.path, name) => aside.push(atomic_write::set_aside(&path)?),
                 _ => {}
             }
         }
@@ -160,7 +160,7 @@ impl Folder {
     /// # Panics
     /// For a name that is not listed: `--force` would leave it behind and the hash would not cover it.
     pub fn write(&self, name: &str, bytes: &[u8]) -> Result<(), Error> {
-        self.fill(name, atomic::writing(&self.path.join(name), bytes))
+        self.fill(name, atomic_write::writing(&self.path.join(name), bytes))
     }
 
     /// Replaces a file of the folder with what `write` puts into it.
@@ -172,7 +172,7 @@ impl Folder {
     /// As [`Folder::write`].
     pub fn fill(&self, name: &str, write: impl FnOnce(&mut File) -> Result<(), Error>) -> Result<(), Error> {
         assert!(owned_files::listed(name), "`{name}` is not among the files of a result folder");
-        atomic::fill(&owned_files::place(&self.path, name)?, write)
+        atomic_write::fill(&owned_files::place(&self.path, name)?, write)
     }
 
     /// Removes a file of the folder; one that is not there is removed already.
@@ -181,7 +181,7 @@ impl Folder {
     /// When the disk refuses.
     pub fn remove(&self, name: &str) -> Result<(), Error> {
         assert!(owned_files::listed(name), "`{name}` is not among the files of a result folder");
-        if owned_files::is_beyond_link(&self.path, name) { Ok(()) } else { atomic::remove(&self.path.join(name)) }
+        if owned_files::is_beyond_link(&self.path, name) { Ok(()) } else { atomic_write::remove(&self.path.join(name)) }
     }
 
     /// The hashes of the files that the results of a sweep consist of, or runs of one scenario.
@@ -212,7 +212,7 @@ impl Folder {
     /// # Errors
     /// When the disk refuses.
     pub fn remove_sidecar(&self) -> Result<(), Error> {
-        [SIDECAR, BLOCKS, CHECKPOINT, EARLIER].iter().try_for_each(|name| atomic::remove(&self.path.join(name)))
+        [SIDECAR, BLOCKS, CHECKPOINT, EARLIER].iter().try_for_each(|name| atomic_write::remove(&self.path.join(name)))
     }
 
     /// Removes what was made from the results of a manifest, which are about to change.
@@ -252,7 +252,7 @@ fn refuse_strangers(path: &Path) -> Result<(), Error> {
         names.push(entry.file_name().to_string_lossy().into_owned());
     }
     names.sort();
-    let strange = names.iter().find(|name| ![LOCK, SHARDS].contains(&name.as_str()) && !atomic::is_temporary(name));
+    let strange = names.iter().find(|name| ![LOCK, SHARDS].contains(&name.as_str()) && !atomic_write::is_temporary(name));
     match strange {
         Some(name) if Manifest::read(path)?.is_none() => {
             Err(refusal(path, format!("`{name}` and no Folkmoot manifest"), expected, hint))

@@ -1,6 +1,6 @@
 //! Converts a run's results to a line of `runs.csv`, and back.
 
-use super::blocks;
+use super::column_blocks;
 use super::columns::{OF_RUNS, column_names};
 use super::journal::{self, HEAD};
 use super::number::{cell, push_cell};
@@ -98,14 +98,14 @@ impl Layout {
         let heads = fields.chunks_exact(self.n_fields()).map(|row| journal::head_of(row).expect("what was read has a status"));
         let heads = heads.collect();
         if aligned && fields.len() == self.rows_of_block() * self.n_fields() {
-            return Entries { heads, lines, fields: Vec::new(), block: blocks::laid_down(&fields, self.n_fields()) };
+            return Entries { heads, lines, fields: Vec::new(), block: column_blocks::laid_down(&fields, self.n_fields()) };
         }
         Entries { heads, lines, fields, block: Vec::new() }
     }
 
     /// Runs that are best made ready together.
     pub fn rows_of_block(&self) -> usize {
-        blocks::rows(self.n_fields())
+        column_blocks::rows(self.n_fields())
     }
 
     /// All values of a run.

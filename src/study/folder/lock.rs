@@ -11,8 +11,8 @@
 //!
 //! No two clocks are compared, because those of a cluster's nodes may differ.
 
-use super::atomic;
-use super::holder::Holder;
+use super::atomic_write;
+use super::lock_holder::Holder;
 use crate::error::{Error, refusal};
 use crate::runs::seal;
 use std::fs::{self, File, OpenOptions, TryLockError};
@@ -109,7 +109,7 @@ fn attempt(path: &Path, method: Method) -> Result<Attempt, Error> {
     let (mut file, is_new) = match OpenOptions::new().read(true).write(true).create_new(true).open(path) {
         Ok(file) => (file, true),
         Err(error) if error.kind() != ErrorKind::AlreadyExists => return Err(Error::io("create", path)(error)),
-        Err(_) => match atomic::open_existing(path)? {
+        Err(_) => match atomic_write::open_existing(path)? {
             Some(file) => (file, false),
             None => return Ok(Attempt::Retry),
         },

@@ -1,9 +1,9 @@
 //! `manifest.json`: what was run, its inputs, its progress, and the hash of every other file in the folder.
 
-use super::names::{MANIFEST, TIMING};
+use super::file_names::{MANIFEST, TIMING};
 use super::owned_files::{self, Hashes};
 use super::version::{self, FORMAT_VERSION};
-use super::{Folder, atomic};
+use super::{Folder, atomic_write};
 use crate::error::{Error, refusal};
 use crate::runs::{Identity, MODEL_VERSION, Status, clock, identity};
 use folkmoot_model::input::Limit;
@@ -273,7 +273,7 @@ impl Manifest {
     /// When the disk refuses.
     pub fn write(&self, folder: &Path) -> Result<(), Error> {
         let (path, text) = (folder.join(MANIFEST), self.text());
-        atomic::fill(&path, atomic::writing(&path, text.as_bytes()))
+        atomic_write::fill(&path, atomic_write::writing(&path, text.as_bytes()))
     }
 
     /// Writes down how it ended. The sidecar goes last: until then, everything can be made again from it.
@@ -296,7 +296,7 @@ impl Manifest {
     /// Whether the file of this name is as Folkmoot wrote it; see [`owned_files`]. Links are never written or followed.
     pub(super) fn owns_file(&self, folder: &Path, name: &str) -> bool {
         let path = folder.join(name);
-        if owned_files::is_beyond_link(folder, name) || atomic::is_link(&path) {
+        if owned_files::is_beyond_link(folder, name) || atomic_write::is_link(&path) {
             return false;
         }
         let known = || owned_files::results(self.sweep.is_some()).any(|known| known == name);

@@ -13,60 +13,60 @@
 //! an experiment, a binary sidecar holds the data for the final tables, so memory stays constant and work can resume after a
 //! crash.
 
-mod atomic;
-mod blocks;
+mod append_only;
+mod atomic_write;
 mod checkpoint;
 mod claim;
+mod column_blocks;
 mod column_type;
 pub(crate) mod columns;
-mod delivery;
-mod earlier;
+mod existing_rows;
+mod file_names;
 mod file_stems;
-mod format;
-mod holder;
 mod journal;
 pub(crate) mod layout;
 mod lock;
+mod lock_holder;
 mod manifest;
-mod names;
 mod number;
 mod owned_files;
 #[cfg(feature = "parquet")]
 mod parquet;
 pub(crate) mod pooled;
 pub(crate) mod raw;
+mod requested_outputs;
 mod rows;
 pub(crate) mod series;
 pub(crate) mod stages;
 pub(crate) mod summary;
 pub(crate) mod table;
-mod tail;
+mod table_format;
 mod version;
 
-pub use atomic::{refuse_old, write_new};
+pub use atomic_write::{refuse_old, write_new};
 pub use checkpoint::{Checkpoint, Subject};
 pub use claim::{Claim, Folder, Mode, SHARDS, refuse_more};
 pub use column_type::{Axes, Holds};
 pub use columns::{
     OF_BOXES, OF_PEELING, column_names, columns, columns_of_sweep, direction, direction_of, range, unit, unit_of, when,
 };
-#[doc(hidden)]
-pub use delivery::withdraw;
-pub use delivery::{Delivery, WRITTEN, leave, refuse_results};
-pub use earlier::{Earlier, Lookup};
-pub use file_stems::stems;
-pub use format::{Format, add_parquet, axes_for, forms, refuse as refuse_format, write_parquet};
-pub use layout::{Entries, Entry, Layout, Stem};
-pub use manifest::{BUILD, Build, Counts, Manifest, Part, State, SweepNote};
-pub use names::{
+pub use existing_rows::{Earlier, Lookup};
+pub use file_names::{
     CHECKPOINT, COLUMNS, CONTRASTS, Kind, MANIFEST, POINTS, RAW, RUNS, SEED, SENSITIVITY, SERIES, SETTINGS, STAGES, SUMMARY,
     WITHOUT,
 };
+pub use file_stems::stems;
+pub use layout::{Entries, Entry, Layout, Stem};
+pub use manifest::{BUILD, Build, Counts, Manifest, Part, State, SweepNote};
 pub use number::cell;
 pub use raw::{header as raw_header, refuse_missing as refuse_missing_raw};
+#[doc(hidden)]
+pub use requested_outputs::withdraw;
+pub use requested_outputs::{Delivery, WRITTEN, leave, refuse_results};
 pub use rows::Rows;
 pub use series::Date;
 pub use summary::{Finding, LEVEL, Statistics, known, read_back};
 pub use table::csv as csv_table;
 pub(crate) use table::csv_cell;
+pub use table_format::{Format, add_parquet, axes_for, forms, refuse as refuse_format, write_parquet};
 pub use version::FORMAT_VERSION;

@@ -1,11 +1,11 @@
 //! Identifies the files in a result folder that Folkmoot wrote, and whether they are unchanged.
 //!
 //! A finished manifest has every file's hash. A file with a Folkmoot name that is unlisted or has another hash is the user's: it
-//! is never removed, only renamed if its name is needed ([`super::atomic::set_aside`]). For unfinished results, and for versions
+//! is never removed, only renamed if its name is needed ([`super::atomic_write::set_aside`]). For unfinished results, and for versions
 //! that kept no hashes, names decide.
 
-use super::names::{BLOCKS, COLUMNS, EARLIER, MANIFEST, OF_ONE_SCENARIO, SIDECAR, TABLES, TIMING};
-use super::{CHECKPOINT, CONTRASTS, Kind, SENSITIVITY, SETTINGS, atomic};
+use super::file_names::{BLOCKS, COLUMNS, EARLIER, MANIFEST, OF_ONE_SCENARIO, SIDECAR, TABLES, TIMING};
+use super::{CHECKPOINT, CONTRASTS, Kind, SENSITIVITY, SETTINGS, atomic_write};
 use crate::error::{Error, refusal};
 use crate::runs::identity;
 use std::collections::BTreeMap;
@@ -65,12 +65,12 @@ pub fn results(of_sweep: bool) -> impl Iterator<Item = &'static str> {
 
 /// Whether a file still has the hash that it was written with, if that is known. A link has none.
 pub fn is_as_written(path: &Path, hash: Option<&String>) -> bool {
-    !atomic::is_link(path) && hash.is_some_and(|hash| identity::sha256_of(path).is_ok_and(|found| found == *hash))
+    !atomic_write::is_link(path) && hash.is_some_and(|hash| identity::sha256_of(path).is_ok_and(|found| found == *hash))
 }
 
 /// Whether `plots` is a link that a name leads through: to another folder, which is not ours.
 pub fn is_beyond_link(folder: &Path, name: &str) -> bool {
-    name.split_once('/').is_some_and(|(inside, _)| atomic::is_link(&folder.join(inside)))
+    name.split_once('/').is_some_and(|(inside, _)| atomic_write::is_link(&folder.join(inside)))
 }
 
 /// Where a file of a folder goes; the folder for it is made.

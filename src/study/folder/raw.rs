@@ -3,8 +3,8 @@
 //! Shards write it if the experiment asks for a series, so that `folkmoot merge` can compute the spread over all runs. Otherwise
 //! only `--series raw` does: it may be a hundred times as long as `runs.csv`, and take longer than the runs.
 
+use super::file_names::RAW;
 use super::layout::Layout;
-use super::names::RAW;
 use super::number::{cell, push_cell};
 use super::{Folder, RUNS, Rows};
 use crate::error::{Error, refusal};

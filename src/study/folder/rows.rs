@@ -6,12 +6,12 @@
 //!            \-> runs.blocks    full blocks of it, stored by column; then the journal restarts
 //! ```
 
-use super::blocks::{Blocks, laid_down};
+use super::append_only::Tail;
+use super::column_blocks::{Blocks, laid_down};
+use super::file_names::{BLOCKS, RUNS, SIDECAR};
 use super::journal;
 use super::layout::{Entries, Entry, Layout};
 use super::manifest::Counts;
-use super::names::{BLOCKS, RUNS, SIDECAR};
-use super::tail::Tail;
 use crate::error::Error;
 use crate::runs::Run;
 use std::fs::File;

@@ -5,10 +5,10 @@
 //! "people.core.count"      = { from = 3, to = 7, step = 2 }      # a range
 //! "decisions.a.route.b.optimistic.window" = { from = 1, to = 14, step = 1, unit = "days" }
 //! "people.core.context"    = { uniform = [0.2, 0.8] }            # a distribution, for designs that sample
-//! "people.core.theta"      = { uniform = [0.1, "core.context"] } # a bound may be an axis above: see `between`
+//! "people.core.theta"      = { uniform = [0.1, "core.context"] } # a bound may be an earlier axis
 //! ```
 
-use super::between::{self, Between};
+use super::dependent_bounds::{self, Between};
 use super::named;
 use super::value::{Form, Value, at, rounded, stepped, value};
 use folkmoot_model::scenario::{Distribution, Document, Law, Node, Number, Positive, Problems, number, quantity};
@@ -111,7 +111,7 @@ fn spread(document: &Document, node: &Node, table: &DeTable, above: &[Axis]) -> 
         }
         _ => {}
     }
-    if between::refers(&rest) {
+    if dependent_bounds::refers(&rest) {
         return Between::read(document, node, &rest, form, |word| find_bound(word, above)).map(Domain::Between);
     }
     let is_range = ["from", "to", "step"].iter().any(|key| rest.contains_key(*key));

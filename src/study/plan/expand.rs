@@ -2,13 +2,13 @@
 
 use super::constraint::Constraint;
 use super::design;
-use super::dice::Seeds;
+use super::errors::{refuse_runs, tell};
+use super::experiment_plan::Plan;
 use super::file::Experiment;
 use super::point::Point;
-use super::points::Plan;
 use super::section::Section;
 use super::value::{Value, all_shown};
-use super::wrong::{refuse_runs, tell};
+use super::world_seeds::Seeds;
 use crate::runs::Identity;
 use folkmoot_model::scenario::{Document, NONE, Problem, Problems, Scenario, Severity, report};
 use rayon::prelude::*;

@@ -1,12 +1,12 @@
 //! Loads a plan from an experiment file: names its axes, chooses its columns and hashes it.
 
 use super::analysis;
+use super::errors::refuse_two_seeds;
+use super::experiment_plan::Plan;
 use super::file::{self, Experiment, Instead, no_metric};
 use super::point::AxisHead;
-use super::points::Plan;
 use super::replicates::Replicates;
-use super::wrong::refuse_two_seeds;
-use super::{Role, called, copies, named, short};
+use super::{Role, called, named, short, stored_inputs};
 use crate::runs::sha256;
 use folkmoot_model::metrics::Columns;
 use folkmoot_model::scenario::{Problems, Scenario};
@@ -41,7 +41,7 @@ impl Plan {
                 .chain(warnings.into_iter().filter(|warning| warning.flaw.is_none()))
                 .collect(),
             lists_worlds: !experiment.worlds.design.samples(),
-            copies: copies::of(&text, &source, &base, &experiment),
+            copies: stored_inputs::of(&text, &source, &base, &experiment),
             ..Plan::without_points(base, experiment.top.replicates.clone())
         };
         plan.expand_points(&experiment)?;

@@ -5,23 +5,22 @@
 //! ```
 //!
 //! Within a world, replicate `r` uses the same random numbers at every setting, so only the rules differ; other worlds use
-//! others (`dice`). A point is identified by its scenario's hash, so adding points or replicates changes no existing row.
+//! others (`world_seeds`). A point is identified by its scenario's hash, so adding points or replicates changes no existing row.
 //! Nothing here runs or writes anything.
 
 mod analysis;
 mod axis;
-mod between;
+mod axis_names;
 mod constraint;
-mod copies;
 mod cube;
+mod dependent_bounds;
 mod design;
-mod dice;
+mod errors;
 mod expand;
+mod experiment_plan;
 mod file;
 mod load;
-mod names;
 mod point;
-mod points;
 mod provenance;
 mod replicates;
 mod role;
@@ -29,23 +28,24 @@ pub(crate) mod round;
 mod schedule;
 mod section;
 mod shard;
+mod stored_inputs;
 mod value;
-mod wrong;
+mod world_seeds;
 
 pub use analysis::Analysis;
-pub use copies::{EXPERIMENT, SCENARIO};
+pub use axis_names::{called, ends_in, named, short, two_words};
 pub use design::Design;
+pub use experiment_plan::Plan;
 pub use file::{Instead, is_experiment};
 pub use load::REPORTED;
-pub use names::{called, ends_in, named, short, two_words};
 pub use point::{AxisHead, Point};
-pub use points::Plan;
 pub use provenance::{Group, Provenance, Way};
 pub use replicates::{Replicates, Target};
 pub use role::Role;
 pub use round::Job;
 pub(crate) use schedule::Schedule;
 pub use shard::Shard;
+pub use stored_inputs::{EXPERIMENT, SCENARIO};
 
 /// An experiment to start from, comments and all.
 pub const STARTER: &str = include_str!("starter.toml");

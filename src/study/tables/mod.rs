@@ -13,24 +13,24 @@
 //! means. `docs/guides/analyse-results.md` links to scripts that read them in pandas, polars, DuckDB and R, and to one for
 //! EMA Workbench.
 
-mod about;
 mod adjustment;
-mod answer;
 mod axis;
-mod course;
 mod design;
-mod front;
-mod measure;
+mod metadata;
+mod metric;
+mod metric_results;
 mod open;
+mod pareto_front;
 mod read;
 mod settings;
+mod time_series;
 mod trend;
 
-pub use about::About;
-pub use answer::{Answer, Contrast, Question, Worst, answer};
 pub use axis::{Axis, Levels};
-pub use front::{Standing, standings};
-pub use measure::Measure;
+pub use metadata::About;
+pub use metric::Measure;
+pub use metric_results::{Answer, Contrast, Question, Worst, answer};
+pub use pareto_front::{Standing, standings};
 pub use settings::{Over, Settings, Values};
 pub use trend::{Course, course, scale};
 

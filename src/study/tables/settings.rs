@@ -15,7 +15,7 @@
 //! them, and the common effect of any worlds that all draws share. Settings that differ only in their worlds are compared as
 //! groups of runs.
 
-mod compared;
+mod comparison;
 
 use super::{Axis, Tables};
 use crate::error::{Error, refusal};

@@ -8,7 +8,7 @@
 //! Bolus, "Power indices of simple games and vector-weighted majority games by means of binary decision diagrams" (2011); Owen,
 //! "Multilinear Extensions of Games" (1972).
 
-use super::hurdle::Lot;
+use super::stage_outcome::Lot;
 use super::{Compound, Indices, PowerTable};
 use crate::math;
 use crate::power::{Estimate, Method};

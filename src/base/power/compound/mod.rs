@@ -14,19 +14,19 @@
 //! Shapley, "Simple Games: An Outline of the Descriptive Theory" (1962), compound games.
 
 mod bdd;
-mod draws;
-mod hurdle;
-mod smallest;
+mod sampling;
+mod smallest_coalition;
+mod stage_outcome;
 
-pub use hurdle::{Assembly, Seating};
+pub use stage_outcome::{Assembly, Seating};
 
 use super::{Acts, Estimate, Method};
 use crate::dice::Stream;
 use crate::rules::route::{advance, begin};
 use crate::rules::{Route, Side, Step};
 use crate::units::{Money, PartyId, StageId};
-use hurdle::{Hurdle, Lot};
 use serde::Serialize;
+use stage_outcome::{Hurdle, Lot};
 use std::collections::BTreeMap;
 
 /// The game of a route for proposals of one cost.

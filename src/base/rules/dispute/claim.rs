@@ -13,7 +13,7 @@
 //! A blocked claim may escalate to an oracle or a jury. The bonds are then held until its ruling.
 
 use super::bonds::{self, Answer};
-use crate::rules::draft::nothing;
+use crate::rules::resolve::nothing;
 use crate::rules::{Article, Draft, Facts, Opening, Play, Resolve, Rule, Tempo, Verdict};
 use crate::text::{Prose, exact_part};
 use crate::units::{Money, Ratio, Ticks};

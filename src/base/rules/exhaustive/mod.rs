@@ -4,26 +4,26 @@
 //! | machine | where |
 //! |---|---|
 //! | dual governance, its signalling and its way back | [`protest`] |
-//! | votes with what ends them early or late, councils, consent, one member's word, optimistic review, conviction | [`questions`] |
-//! | verdicts before the deadline, under every way in which the other members could still act | [`early`] |
-//! | timelocks and retention, continuous approval | [`clocks`] |
+//! | votes with what ends them early or late, councils, consent, one member's word, optimistic review, conviction | [`single_stage`] |
+//! | verdicts before the deadline, under every way in which the other members could still act | [`early_verdicts`] |
+//! | timelocks and retention, continuous approval | [`timelocks`] |
 //! | routes: stages strung together | [`routes`] |
 //! | bonds that double, what jurors share | [`disputes`] |
 //! | councils of committees | [`committees`] |
 //! | choices among proposals | [`choices`] |
-//! | elections and recall | [`offices`] |
-//! | exits, ragequits, forks | [`leaving`] |
+//! | elections and recall | [`elections`] |
+//! | exits, ragequits, forks | [`exits`] |
 
 mod choices;
-mod clocks;
 mod committees;
 mod disputes;
-mod early;
-mod leaving;
-mod offices;
+mod early_verdicts;
+mod elections;
+mod exits;
 mod protest;
-mod questions;
 mod routes;
+mod single_stage;
+mod timelocks;
 
 use std::collections::BTreeSet;
 use std::fmt::Debug;

@@ -1,6 +1,6 @@
 //! The method of equal shares: each voter has a part of the budget, and a proposal's supporters pay for it together.
 
-use super::super::wide::Wide;
+use super::super::wide_product::Wide;
 use super::Table;
 use crate::units::Money;
 

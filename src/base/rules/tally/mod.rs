@@ -5,4 +5,4 @@ pub mod run_off;
 pub mod snapshot;
 
 #[cfg(test)]
-mod laws;
+mod property_tests;

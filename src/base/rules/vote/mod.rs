@@ -12,8 +12,8 @@ mod text;
 
 use super::confirmation::{Confirmation, Falling};
 use super::deadline::{Early, Late};
-use super::defect::Defect;
 use super::delegation::liquid::Passing;
+use super::drafting_errors::Defect;
 use super::majority::Majority;
 use super::quorum::{Gap, PERVERSE, Quorum, QuorumBase, Rounding};
 use super::quorum_check::QuorumCheck;

@@ -1,7 +1,7 @@
 //! Checks a vote's quorum, majority and approval: whether they can ever be met, and whether one decision met them.
 
 use super::Vote;
-use crate::rules::defect::{Defect, Flaw};
+use crate::rules::drafting_errors::{Defect, Flaw};
 use crate::rules::quorum::{Quorum, QuorumBase};
 use crate::rules::quorum_check::{QuorumCheck, share_below};
 use crate::rules::{Count, Electors, Facts, Side};

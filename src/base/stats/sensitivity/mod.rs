@@ -15,22 +15,22 @@
 //! What the rows cannot estimate is omitted, never 0. Indices are never clipped: a negative first-order index means too few
 //! rows.
 
-mod given;
+mod any_design;
+mod collinearity;
 mod input;
 mod morris;
 mod noise;
-mod partial;
+mod partial_correlation;
 mod pawn;
-mod regress;
+mod regression;
 mod resample;
 mod sobol;
-mod together;
 
-pub use given::{given, together};
+pub use any_design::{given, together};
 pub use input::Input;
 pub use morris::morris;
 pub use noise::noise;
-pub use regress::{correlations, take_out};
+pub use regression::{correlations, take_out};
 pub use sobol::sobol;
 
 use super::mean;
@@ -56,7 +56,7 @@ pub enum Measure {
     Pawn,
     /// Partial rank correlation of input and outcome, the other inputs held, -1 to 1.
     Prcc,
-    /// The same of an input that moves [`together`] with others, which are not held: it is theirs as well.
+    /// The same of an input that moves [`collinearity`] with others, which are not held: it is theirs as well.
     PrccTogether,
     /// What the ranking measure goes beyond for no input without influence, in 19 of 20 studies.
     Floor,
@@ -166,4 +166,4 @@ fn level(cell: &Cell) -> Option<f64> {
 }
 
 #[cfg(test)]
-mod oracles;
+mod reference_tests;

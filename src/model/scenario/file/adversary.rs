@@ -1,6 +1,6 @@
 //! File format of the adversary, who tries to capture the organisation.
 
-use super::law::Law;
+use super::distribution::Law;
 use super::{days, work};
 use crate::attack::Move;
 use folkmoot_base::units::Money;

@@ -4,17 +4,17 @@
 //! Interpretation is left to `resolve`.
 
 pub mod adversary;
-pub mod held;
-pub mod law;
+pub mod distribution;
 pub mod paths;
 pub mod people;
 pub mod protest;
 pub mod route;
+pub mod token_amount;
 pub mod work;
 
 pub use adversary::AdversaryFile;
+pub use distribution::{Attention, Law};
 pub use folkmoot_base::written::{Length, NonNegative, Number, Positive, Rate, Seed, ratio_of};
-pub use law::{Attention, Law};
 pub use people::{BenefitsFrom, GroupFile, MemberFile, Traits};
 pub use protest::ProtestFile;
 pub use route::{DecisionFile, MECHANISMS, NextFile, StageFile};

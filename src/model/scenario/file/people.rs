@@ -1,8 +1,8 @@
 //! File format of groups and cell members.
 
-use super::held::TokenAmount;
-use super::law::{Attention, Law};
+use super::distribution::{Attention, Law};
 use super::percent;
+use super::token_amount::TokenAmount;
 use crate::scenario::archetype::Archetype;
 use crate::scenario::register::Place;
 use crate::scenario::{Distribution, Member, Tranches};

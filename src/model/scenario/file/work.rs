@@ -1,6 +1,6 @@
 //! File format of bodies, cells and proposal streams.
 
-use super::law::Law;
+use super::distribution::Law;
 use super::people::Traits;
 use super::{ByName, percent};
 use crate::scenario::optional_keys::with_defaults;

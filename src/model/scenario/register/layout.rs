@@ -1,8 +1,8 @@
 //! From a file to a header and rows: the sheet, the encoding, the separator, and the row that names the columns.
 
-use super::faults::{Place, Source};
-use super::figure::Figure;
-use super::grid::{Grid, Row, Size, Unreadable, is_blank};
+use super::cells::{Grid, Row, Size, Unreadable, is_blank};
+use super::errors::{Place, Source};
+use super::number_formats::Figure;
 use super::workbook;
 use crate::input::{Limit, MAX_CELL_BYTES, MAX_CELLS, TooLarge, decode};
 use crate::scenario::problem::{Problem, Problems};

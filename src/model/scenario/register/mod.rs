@@ -7,29 +7,29 @@
 //! What has one meaning is read, whatever a spreadsheet made of it. What is assumed or left out is reported. What has two meanings, or
 //! none, is an error, and is listed once if the whole file has the same fault.
 
+mod cells;
 mod currency;
-mod faults;
-mod figure;
-mod grid;
-mod heads;
+mod design_points;
+mod errors;
+mod headers;
 mod layout;
 mod names;
+mod number_formats;
 mod numbers;
-mod points;
-mod sums;
+mod total_rows;
 mod workbook;
 
-pub use faults::{Place, and_alike};
-pub use figure::Figure;
-pub use heads::Chosen;
+pub use design_points::PointTable;
+pub use errors::{Place, and_alike};
+pub use headers::Chosen;
 pub use names::repeated;
-pub use points::PointTable;
+pub use number_formats::Figure;
 
 use super::error_messages;
 use super::problem::{Problem, Problems, Severity};
 use crate::input::MAX_ROWS;
-use faults::{Fault, Faults, Source, WIDTH};
-use grid::{Grid, Row, Size};
+use cells::{Grid, Row, Size};
+use errors::{Fault, Faults, Source, WIDTH};
 use layout::Layout;
 use std::path::Path;
 use std::sync::Arc;
@@ -85,13 +85,13 @@ impl Register {
 
     /// Reads a file like [`Register::read`], with the columns that the user has chosen.
     pub fn read_with(path: &Path, shown: &str, known: &[&str], chosen: Chosen) -> Result<Register, Problems> {
-        Register::of_members(Layout::read(path, shown, &|cell| heads::score(cell, known, chosen), SIZE)?, known, chosen)
+        Register::of_members(Layout::read(path, shown, &|cell| headers::score(cell, known, chosen), SIZE)?, known, chosen)
     }
 
     /// Reads a text with plain line feeds like [`Register::read`].
     pub fn parse(text: String, shown: &str, known: &[&str]) -> Result<Register, Problems> {
         Register::of_members(
-            Layout::parse(text, shown, &|cell| heads::score(cell, known, Chosen::NONE), SIZE)?,
+            Layout::parse(text, shown, &|cell| headers::score(cell, known, Chosen::NONE), SIZE)?,
             known,
             Chosen::NONE,
         )
@@ -141,7 +141,7 @@ impl Register {
         amounts.iter().for_each(|column| self.check_split(*column));
         self.check_members(name, amounts);
         self.check_last_row(name);
-        let total = (0..self.columns.len()).find(|at| heads::key(self.heading(*at)) == "totalamountdonated");
+        let total = (0..self.columns.len()).find(|at| headers::key(self.heading(*at)) == "totalamountdonated");
         match (name, self.column("profile").zip(total)) {
             (Some(name), Some((profile, total))) => self.merge_profiles(name, profile, total),
             (Some(name), None) => self.check_names(name),

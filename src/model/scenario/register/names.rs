@@ -1,7 +1,7 @@
 //! Checks a table's names: duplicates, addresses that nobody controls, and unnamed rows.
 
-use super::grid::is_blank;
-use super::heads::{ADDRESSES, is_listed, key};
+use super::cells::is_blank;
+use super::headers::{ADDRESSES, is_listed, key};
 use super::{NAMED_TWICE, Register};
 use crate::scenario::problem::Severity;
 use std::collections::BTreeMap;

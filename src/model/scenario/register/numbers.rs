@@ -2,7 +2,7 @@
 
 use super::Register;
 use super::currency::Currency;
-use super::figure::Figure;
+use super::number_formats::Figure;
 use crate::scenario::ambiguous_numbers::is_thousands;
 use crate::scenario::problem::Severity;
 

@@ -1,6 +1,6 @@
 //! Turns the sheets of an `.xlsx`, `.xls` or `.ods` file into CSV text, in which a line is the row of the same number.
 
-use super::figure::Figure;
+use super::number_formats::Figure;
 use calamine::{Data, Reader, SheetType, SheetVisible, Sheets};
 use std::io::Cursor;
 

@@ -10,24 +10,24 @@
 mod admission;
 mod adversary;
 mod bodies;
-mod clockwork;
-mod fill;
-mod grain;
+mod defaults;
+mod durations;
 mod names;
-mod offices;
 mod organisation;
+mod panels_and_elections;
 mod people;
 mod protest;
-mod reference;
-mod rounded;
+mod reference_cost;
+mod rounded_shares;
 mod routes;
-mod size;
+mod size_limit;
 mod stage;
 mod weight;
+mod weight_precision;
 mod work;
 
-pub use fill::fill;
-pub use grain::rounded_down;
+pub use defaults::fill;
+pub use weight_precision::rounded_down;
 
 use super::document::Document;
 use super::file::{DrawPeople, Length, Number, ScenarioFile};
@@ -36,11 +36,11 @@ use super::problem::{Problem, Severity};
 use super::resource_demand::{Demand, MOST_RUNS};
 use super::result_tables::Tables;
 use super::{Scenario, Space, report};
-use clockwork::Clockwork;
+use durations::Clockwork;
 use folkmoot_base::rules::Defect;
 use folkmoot_base::units::{Clock, MAX_AXES, Point, Ratio, Ticks};
-use grain::Grain;
 use names::Symbols;
+use weight_precision::Grain;
 
 /// The walk through one file.
 struct Resolver<'a, 't> {
@@ -73,7 +73,7 @@ pub fn resolve(
     problems.extend(clockwork.problems(document));
     if complete && problems.iter().all(|problem| problem.severity == Severity::Warning) {
         scenario.demand = Demand::of(&scenario, (results.n_series)(&scenario));
-        scenario.too_large = size::too_large(document, file, &scenario).map(Box::new);
+        scenario.too_large = size_limit::too_large(document, file, &scenario).map(Box::new);
     }
     if scenario.organisation.leverage.measured {
         let mut unmoved = scenario.clone();

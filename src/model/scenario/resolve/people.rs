@@ -1,7 +1,7 @@
 //! Resolves groups and cell members.
 
 use super::Resolver;
-use super::grain::MOST_PLACES;
+use super::weight_precision::MOST_PLACES;
 use crate::scenario::file::{Attention, BenefitsFrom, GroupFile, Law, MemberFile, NonNegative, Traits};
 use crate::scenario::problem::Problem;
 use crate::scenario::{

@@ -1,8 +1,8 @@
 //! Resolves a stage's voting weight: whether anybody holds it, and its unit.
 
 use super::Resolver;
-use super::grain::Grain;
 use super::routes::Roster;
+use super::weight_precision::Grain;
 use crate::scenario::{Distribution, Group};
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::rules::weight::{Basis, Measure};

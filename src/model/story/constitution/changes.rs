@@ -1,6 +1,6 @@
 //! Compares two rule sets: the sentences removed and added, and the effects on time and power.
 
-use super::prospects::LeadTime;
+use super::proposal_outlook::LeadTime;
 use super::{Chapter, Clause, TextRenderer, chapters};
 use crate::control::{CostBand, Procedure, bands, procedures};
 use crate::scenario::Scenario;

@@ -3,7 +3,7 @@
 
 use super::TextRenderer;
 use crate::scenario::Scenario;
-use crate::story::rules::{article, heavier, members};
+use crate::story::rule_summary::{article, heavier, members};
 use crate::story::words::times;
 use folkmoot_base::rules::Asks;
 use folkmoot_base::rules::route::{self, Decider, Ending, Next, Route, Stage, Step};

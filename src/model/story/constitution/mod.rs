@@ -4,17 +4,17 @@
 //! supplies names, order and what all stages share.
 
 mod changes;
+mod decision_stages;
 mod flowchart;
 mod people;
-mod prospects;
-mod steps;
+mod proposal_outlook;
 
 pub use changes::{PowerShift, Redline, Shift, redlines, shifts};
 pub use flowchart::{Arrow, Destination, Flowchart, Station, flowcharts, mermaid};
-pub use prospects::{LeadTime, Prospect, prospects};
+pub use proposal_outlook::{LeadTime, Prospect, prospects};
 
 use crate::scenario::{Length, Scenario};
-use crate::story::rules::units;
+use crate::story::rule_summary::units;
 use folkmoot_base::format;
 use folkmoot_base::text::{Prose, capital, is_plural};
 use folkmoot_base::units::{BodyId, KindId, Money, Ticks, Weight};

@@ -2,7 +2,7 @@
 
 use super::{Chapter, TextRenderer, units};
 use crate::scenario::{Distribution, Group, Meetings, Member};
-use crate::story::rules::so_many;
+use crate::story::rule_summary::so_many;
 use crate::story::words::list;
 use folkmoot_base::text::count;
 use folkmoot_base::text::{Prose, at_least, counted, exact_part, is_plural};

@@ -2,10 +2,10 @@
 
 pub(super) mod admission_queue;
 pub(super) mod continuous_approval;
+pub(super) mod deadlocks;
 pub(super) mod funding_rounds;
 pub(super) mod joint_ballots;
 pub(super) mod juries;
-pub(super) mod locks;
 pub(super) mod objection_rulings;
 pub(super) mod open_proposals;
 pub(super) mod participation;

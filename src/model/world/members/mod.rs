@@ -6,7 +6,7 @@ pub(super) mod elections;
 pub(super) mod exits;
 pub(super) mod funder_influence;
 pub(super) mod ideal_points;
-pub(super) mod parties;
+pub(super) mod member_table;
 pub(super) mod protest;
 pub(super) mod reputation;
 pub(super) mod satisfaction;

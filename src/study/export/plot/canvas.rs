@@ -4,7 +4,7 @@
 //! plotters rounds every SVG coordinate to a whole unit, which makes curves visibly stepped. So everything is drawn ten times
 //! as large and the view box scales it down.
 
-use super::stroke::strokes;
+use super::dashes::strokes;
 use super::style::{Ink, LEADING, LineStyle, MARGIN, Type, WHITE};
 use crate::error::Error;
 use folkmoot_base::format;

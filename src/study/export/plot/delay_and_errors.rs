@@ -8,11 +8,11 @@
 //! ```
 
 use super::axis::Frame;
-use super::findings;
-use super::key::{self, Sign, What};
-use super::page::Page;
+use super::legend::{self, Sign, What};
 use super::panel::{self, NUMBERS, headed};
-use super::{Story, delays, errors, ribbon};
+use super::scenario_page::Page;
+use super::titles;
+use super::{Story, delays, error_rates, ribbon};
 
 const BACKLOG: &str = "backlog";
 
@@ -21,9 +21,13 @@ const HEIGHTS: [f64; 3] = [180.0, 190.0, 90.0];
 
 /// The picture of a story.
 pub fn page<'s>(story: &'s Story) -> Page<'s> {
-    let dots = if story.runs.ok > errors::DOTS as u64 { format!("the first {} runs", errors::DOTS) } else { "runs".to_owned() };
+    let dots = if story.runs.ok > error_rates::DOTS as u64 {
+        format!("the first {} runs", error_rates::DOTS)
+    } else {
+        "runs".to_owned()
+    };
     Page {
-        finding: findings::errors(story),
+        finding: titles::errors(story),
         subject: "delays and both errors",
         signs: Vec::new(),
         notes: format!(
@@ -36,11 +40,11 @@ pub fn page<'s>(story: &'s Story) -> Page<'s> {
             delays::draw(canvas, room, story);
             let note = "good proposals that were blocked, share of those submitted";
             let room = headed(canvas, rows[1], "What goes wrong?", note);
-            errors::draw(canvas, Frame { left: room.left + NUMBERS, ..room }, story);
+            error_rates::draw(canvas, Frame { left: room.left + NUMBERS, ..room }, story);
             let room = headed(canvas, rows[2], "How much is waiting?", "proposals open");
             let frame = Frame { left: room.left + NUMBERS, ..room };
             // No median: where few things wait it jumps between whole numbers.
-            key::up_to(canvas, (frame.right, frame.top - 25.0), &[What::Mean, What::Half, What::Most].map(Sign::of));
+            legend::up_to(canvas, (frame.right, frame.top - 25.0), &[What::Mean, What::Half, What::Most].map(Sign::of));
             ribbon::draw(canvas, frame, story.series(BACKLOG), None, "no reporting date");
         }),
     }

@@ -3,7 +3,7 @@
 use super::axis::{Frame, Scale, along};
 use super::canvas::{Anchor, Canvas};
 use super::style::{GREY, LIGHT_BLUE, NAME, NOTE, RED, SMALL, TEXT, VALUE};
-use super::{Story, number::Notation, panel, spans};
+use super::{Story, interval_rows, number::Notation, panel};
 
 /// What is drawn, and what it is called.
 const ROWS: [(&str, &str); 2] =
@@ -54,8 +54,8 @@ fn row(canvas: &mut Canvas, frame: Frame, scale: &Scale, story: &Story, (id, nam
     };
     let (mean, y) = (summary.mean, base + 12.0);
     let at = |value: f64| scale.at(value, frame.left, frame.right);
-    let (low, high) = spans::ends(summary);
-    spans::mean(canvas, summary, y, RED, at);
+    let (low, high) = interval_rows::ends(summary);
+    interval_rows::mean(canvas, summary, y, RED, at);
     let text = Notation::DAYS.words(summary);
     let right_half = at(mean) > (frame.left + frame.right) / 2.0;
     let (x, side) = if right_half {

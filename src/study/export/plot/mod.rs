@@ -4,56 +4,56 @@
 //! drawn. A metric without a value leaves a gap.
 //!
 //! ```text
-//!   power  throughput  delay_and_errors  money  people      one file per plot
-//!   survey  effects  regions  influences  tornado           the same for sweeps, comparisons, boxes and sensitivity
-//!   page  leaf  panel  key                                  shared layout: page, heading, legend
-//!   lines  ribbon  multiples  spans  trend                  kinds of panel
-//!   over_time  axis  labels  stroke  canvas  style  png     how they are drawn
+//!   power  throughput  delay_and_errors  money  people                one file per plot
+//!   survey  effects  prim_boxes  sensitivity  tornado                 the same for sweeps, comparisons and analyses
+//!   scenario_page  general_page  panel  legend                        shared layout
+//!   lines  ribbon  small_multiples  interval_rows  trend              kinds of panel
+//!   over_time  axis  labels  dashes  canvas  style  png               how they are drawn
 //! ```
 
 mod axis;
 mod canvas;
-mod cast;
+mod dashes;
 mod delay_and_errors;
 mod delays;
 mod effects;
-mod errors;
-mod findings;
-mod influences;
-#[cfg(test)]
-mod invented;
-mod key;
+mod error_rates;
+mod general_page;
+mod group_styles;
+mod interval_rows;
 mod labels;
-mod leaf;
+mod legend;
 mod lines;
 mod money;
-mod multiples;
 mod number;
 mod over_time;
-mod page;
 mod panel;
 mod people;
-mod planes;
 mod png;
 mod power;
-mod regions;
+mod prim_boxes;
 mod ribbon;
 mod routes;
-mod spans;
-mod story;
-mod stroke;
+mod run_data;
+mod scatter;
+mod scenario_page;
+mod sensitivity;
+mod small_multiples;
 mod style;
 pub mod survey;
+#[cfg(test)]
+mod test_data;
 mod throughput;
+mod titles;
 mod tornado;
 mod trend;
 mod weight_and_power;
 
 pub use png::from_svg as png;
 
-pub use story::{RunValues, Story};
+pub use run_data::{RunValues, Story};
 
-use self::page::Page;
+use self::scenario_page::Page;
 use super::survey::Survey;
 use super::{Chart, Picture, Plots};
 use crate::error::Error;
@@ -69,9 +69,9 @@ pub fn draw(picture: &Picture) -> Result<String, Error> {
     match &picture.drawn {
         Chart::Seats(dots) => weight_and_power::draw(picture, dots),
         Chart::Effects(effects) => effects::draw(picture, effects),
-        Chart::Boxes(boxes) => regions::draw(picture, boxes),
-        Chart::Influences(outcomes) => influences::draw(picture, outcomes),
-        Chart::Planes(planes) => planes::draw(picture, planes),
+        Chart::Boxes(boxes) => prim_boxes::draw(picture, boxes),
+        Chart::Influences(outcomes) => sensitivity::draw(picture, outcomes),
+        Chart::Planes(planes) => scatter::draw(picture, planes),
         Chart::Routes(charts) => routes::draw(picture, charts),
         Chart::Tornadoes(outcomes) => tornado::draw(picture, outcomes),
     }
@@ -93,7 +93,7 @@ const PICTURES: [(&str, OfStory); 5] = [
 /// # Errors
 /// When a picture cannot be drawn or the disk refuses.
 pub fn write_all(folder: &Folder, story: &Story, threads: &ThreadPool, plots: Plots) -> Result<(), Error> {
-    let draw = |(_, of): &(&str, OfStory)| render(plots, || page::draw(&story.head(), of(story)).map(Some));
+    let draw = |(_, of): &(&str, OfStory)| render(plots, || scenario_page::draw(&story.head(), of(story)).map(Some));
     let all: Vec<Result<Files, Error>> = threads.install(|| PICTURES.par_iter().map(draw).collect());
     // One that fails keeps no other back.
     PICTURES.iter().zip(all).map(|((name, _), files)| write(folder, name, files?)).fold(Ok(()), Result::and)
@@ -132,11 +132,11 @@ mod tests {
     #[test]
     fn pictures_are_drawn_of_few_and_many_groups_and_of_no_one_and_many_runs() {
         for (groups, runs, money) in [(1, 40, true), (7, 40, true), (12, 40, true), (20, 1, false), (5, 0, false)] {
-            let (scenario, counts) = (invented::with_groups(groups), Counts { ok: runs, ..Counts::default() });
-            let (kept, findings, spreads) = invented::found(&scenario, runs, money);
+            let (scenario, counts) = (test_data::with_groups(groups), Counts { ok: runs, ..Counts::default() });
+            let (kept, findings, spreads) = test_data::found(&scenario, runs, money);
             let story = Story::new(&scenario, "folkmoot run x.toml --seed 7", (counts, &kept), (&findings, &spreads));
             for (name, of) in PICTURES {
-                let svg = page::draw(&story.head(), of(&story)).unwrap_or_else(|error| panic!("{name}: {error}"));
+                let svg = scenario_page::draw(&story.head(), of(&story)).unwrap_or_else(|error| panic!("{name}: {error}"));
                 assert!(svg.contains("invented: ") && svg.contains("--seed 7") && !svg.contains("NaN"), "{name}");
                 let dots = png::from_svg(&svg).unwrap_or_else(|error| panic!("{name}: {error}"));
                 assert!(dots.starts_with(b"\x89PNG"));

@@ -4,14 +4,14 @@
 
 use super::axis::{Frame, Scale};
 use super::canvas::Canvas;
-use super::key::{self, Sign, What};
 use super::labels::{self, Label};
+use super::legend::{self, Sign, What};
 use super::number::amount;
 use super::over_time::{Ground, last_day, reason};
-use super::page::Page;
 use super::panel::{self, headed};
+use super::scenario_page::Page;
 use super::style::{BLACK, BLUE, GREEN, LineStyle, ORANGE, RED, SKY, THICK, THIN, WHITE};
-use super::{Story, findings, ribbon};
+use super::{Story, ribbon, titles};
 use crate::folder::Date;
 
 const SIGNS: [Sign; 3] = [Sign::of(What::Mean), Sign::of(What::Half), Sign::of(What::Most)];
@@ -52,7 +52,7 @@ pub fn page<'s>(story: &'s Story) -> Page<'s> {
     let areas = AREAS.map(|(id, label, look)| Amount { label, look, dates: story.series(id) });
     let (totals, sign) = (totals(story), story.scenario.currency.as_str());
     Page {
-        finding: findings::money(story),
+        finding: titles::money(story),
         subject: "where the money is",
         signs: Vec::new(),
         notes: format!(
@@ -69,7 +69,7 @@ pub fn page<'s>(story: &'s Story) -> Page<'s> {
             let frame = Frame { left: room.left + AMOUNTS, right: room.right - beside, ..room };
             stack(canvas, frame, (&areas, &totals), texts);
             let room = headed(canvas, rows[1], "How long would it last?", "runway, days");
-            key::up_to(canvas, (room.right, room.top - 25.0), &SIGNS);
+            legend::up_to(canvas, (room.right, room.top - 25.0), &SIGNS);
             // Both have the same days at the same places.
             let frame = Frame { top: room.top, bottom: room.bottom, ..frame };
             ribbon::draw(canvas, frame, story.series(RUNWAY), Some(story.days()), "no money was spent in any run");

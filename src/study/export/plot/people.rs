@@ -2,14 +2,14 @@
 
 use super::axis::Frame;
 use super::canvas::Canvas;
-use super::cast::foremost;
-use super::multiples::{self, Multiple};
+use super::group_styles::foremost;
+use super::interval_rows::{self, Across, Span};
 use super::number::Notation;
-use super::page::Page;
 use super::panel::{self, NUMBERS, headed};
-use super::spans::{self, Across, Span};
+use super::scenario_page::Page;
+use super::small_multiples::{self, Multiple};
 use super::style::{BLUE, RED};
-use super::{Story, findings, key, ribbon};
+use super::{Story, legend, ribbon, titles};
 use crate::folder::Date;
 use folkmoot_base::stats::Summary;
 
@@ -25,15 +25,15 @@ pub fn page<'s>(story: &'s Story) -> Page<'s> {
     let n_groups = story.scenario.groups.len();
     let multiples: Vec<Multiple> = shown.into_iter().map(|(label, id)| Multiple { label, dates: story.series(&id) }).collect();
     Page {
-        finding: findings::people(story),
+        finding: titles::people(story),
         subject: "how people fare, and who leaves",
-        signs: key::ALL.to_vec(),
+        signs: legend::ALL.to_vec(),
         notes: notes(n_groups),
-        rows: [multiples::height(multiples.len()), PLOT, spans::height(n_groups)].map(panel::row).to_vec(),
+        rows: [small_multiples::height(multiples.len()), PLOT, interval_rows::height(n_groups)].map(panel::row).to_vec(),
         draw: Box::new(move |canvas, rows| {
             let note = "mean satisfaction of the members who are still there; 0 is indifferent";
             let room = headed(canvas, rows[0], "How satisfied is each group?", note);
-            multiples::draw(canvas, room, &multiples, "nobody is there");
+            small_multiples::draw(canvas, room, &multiples, "nobody is there");
             let room = headed(canvas, rows[1], "How many leave?", "people and organisations that left so far");
             ribbon::draw(canvas, Frame { left: room.left + NUMBERS, ..room }, &left(story), None, "no reporting date");
             let room = headed(canvas, rows[2], "Who leaves?", "members that left during a run; in brackets how many a group has");
@@ -64,22 +64,24 @@ fn exits(canvas: &mut Canvas, room: Frame, story: &Story) {
     let counts = story.scenario.groups.iter().map(|group| group.count);
     let spans: Vec<Span> = counts.zip(story.groups(EXITS)).map(span).collect();
     let across = Across { measure: Notation::COUNT, unit: "", what: "members that left", why: "no run was finished" };
-    spans::draw(canvas, room, &spans, &across);
+    interval_rows::draw(canvas, room, &spans, &across);
 }
 
 /// All groups, or those that are least satisfied in the end if there are too many; in the order of the scenario.
 fn least_satisfied(story: &Story) -> Vec<(String, String)> {
     let groups = story.groups(SATISFACTION);
-    let grievance = |(_, id): &(String, String)| findings::last(story, id).map_or(f64::NEG_INFINITY, |mean| -mean);
+    let grievance = |(_, id): &(String, String)| titles::last(story, id).map_or(f64::NEG_INFINITY, |mean| -mean);
     let grievances: Vec<f64> = groups.iter().map(grievance).collect();
-    foremost(&grievances, multiples::MOST).into_iter().map(|idx| groups[idx].clone()).collect()
+    foremost(&grievances, small_multiples::MOST).into_iter().map(|idx| groups[idx].clone()).collect()
 }
 
 fn notes(n_groups: usize) -> String {
-    let left_out = n_groups.saturating_sub(multiples::MOST);
+    let left_out = n_groups.saturating_sub(small_multiples::MOST);
     let shown = match left_out {
         0 => String::new(),
-        n => format!(" Satisfaction is shown of the {} groups that end least satisfied; {n} are left out.", multiples::MOST),
+        n => {
+            format!(" Satisfaction is shown of the {} groups that end least satisfied; {n} are left out.", small_multiples::MOST)
+        }
     };
     format!("A group that all have left has no satisfaction in that run.{shown}")
 }

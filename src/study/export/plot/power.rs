@@ -3,15 +3,15 @@
 use super::Story;
 use super::axis::Frame;
 use super::canvas::Canvas;
-use super::cast::cast;
-use super::findings;
-use super::key::{self, Sign};
+use super::group_styles::cast;
+use super::interval_rows::{self, Across, Span};
+use super::legend::{self, Sign};
 use super::lines::{self, Line};
 use super::number::Notation;
-use super::page::Page;
 use super::panel::{self, headed};
-use super::spans::{self, Across, Span};
+use super::scenario_page::Page;
 use super::style::{GREY, LineStyle, PALE};
+use super::titles;
 use folkmoot_base::stats;
 use folkmoot_base::units::share_of;
 
@@ -74,11 +74,11 @@ pub fn page<'s>(story: &'s Story) -> Page<'s> {
     }
     let drawn: Vec<_> = drawn.into_iter().flatten().collect();
     Page {
-        finding: findings::power(story),
+        finding: titles::power(story),
         subject: "who holds power",
-        signs: key::ALL.map(|sign| Sign { inks: [GREY, PALE], ..sign }).to_vec(),
+        signs: legend::ALL.map(|sign| Sign { inks: [GREY, PALE], ..sign }).to_vec(),
         notes,
-        rows: drawn.iter().map(|_| PLOT).chain([spans::height(looks.len())]).map(panel::row).collect(),
+        rows: drawn.iter().map(|_| PLOT).chain([interval_rows::height(looks.len())]).map(panel::row).collect(),
         draw: Box::new(move |canvas, rows| {
             let beside = drawn.iter().map(|(_, _, lines)| lines::beside(lines)).fold(0.0, f64::max);
             for (row, (question, note, lines)) in rows.iter().zip(&drawn) {
@@ -106,7 +106,7 @@ fn decided(canvas: &mut Canvas, room: Frame, story: &Story, looks: &[Option<Line
         what: "share of all decisions",
         why: "nothing was decided, or only several proposals together",
     };
-    spans::draw(canvas, room, &spans, &across);
+    interval_rows::draw(canvas, room, &spans, &across);
 }
 
 /// How much each group matters: its part of what the means of a panel add up to, summed over the panels.

@@ -9,7 +9,7 @@
 //! ```
 
 use super::canvas::{Anchor, Canvas, height_of, wrapped};
-use super::leaf;
+use super::general_page;
 use super::style::{BLUE, GREEN, GREY, LEADING, LineStyle, MARGIN, RED, STRONG, THIN, Type, WHITE, WIDTH, WORD};
 use crate::error::Error;
 use crate::export::Picture;
@@ -48,12 +48,17 @@ pub fn draw(picture: &Picture, charts: &[Flowchart]) -> Result<String, Error> {
     let all: Vec<Vec<Tile>> = charts.iter().map(lay_out).collect();
     let signs = "Solid arrows: the way of what passes. Dashed: of what is blocked, because somebody stops it, or lapses, because \
                  nothing comes of it.";
-    leaf::draw(picture, signs, all.iter().map(|tiles| tiles.last().map_or(0.0, |last| last.bottom + PAD)), |canvas, rooms| {
-        for (tiles, room) in all.iter().zip(rooms) {
-            boxes(canvas, tiles, room.top);
-            (0..2).for_each(|side| rails(canvas, tiles, room.top, side));
-        }
-    })
+    general_page::draw(
+        picture,
+        signs,
+        all.iter().map(|tiles| tiles.last().map_or(0.0, |last| last.bottom + PAD)),
+        |canvas, rooms| {
+            for (tiles, room) in all.iter().zip(rooms) {
+                boxes(canvas, tiles, room.top);
+                (0..2).for_each(|side| rails(canvas, tiles, room.top, side));
+            }
+        },
+    )
 }
 
 fn lay_out(chart: &Flowchart) -> Vec<Tile<'_>> {

@@ -3,14 +3,14 @@
 use super::Story;
 use super::axis::Frame;
 use super::canvas::Canvas;
-use super::findings;
-use super::key;
+use super::interval_rows::{self, Across, Span};
+use super::legend;
 use super::number::Notation;
-use super::page::Page;
 use super::panel::{self, NUMBERS, headed};
 use super::ribbon;
-use super::spans::{self, Across, Span};
+use super::scenario_page::Page;
 use super::style::{BLUE, RED};
+use super::titles;
 
 /// Height of a panel over time.
 const PLOT: f64 = 130.0;
@@ -33,14 +33,14 @@ pub fn page<'s>(story: &'s Story) -> Page<'s> {
     let works = story.series(DELIVERED).iter().any(|date| date.mean.is_some_and(|mean| mean.abs() > 0.0));
     let over: Vec<_> = [decided].into_iter().chain(works.then_some(delivered)).collect();
     Page {
-        finding: findings::throughput(story),
+        finding: titles::throughput(story),
         subject: "how much gets decided and done, and how fast",
-        signs: key::ALL.to_vec(),
+        signs: legend::ALL.to_vec(),
         notes:
             "Delays are those of decisions made, in the runs that made any of the kind; what still waits is in the picture of \
                 delays and errors."
                 .to_owned(),
-        rows: over.iter().map(|_| PLOT).chain([spans::height(n_kinds)]).map(panel::row).collect(),
+        rows: over.iter().map(|_| PLOT).chain([interval_rows::height(n_kinds)]).map(panel::row).collect(),
         draw: Box::new(move |canvas, rows| {
             over.iter().zip(rows).for_each(|(panel, row)| over_time(canvas, *row, story, *panel));
             let room = headed(
@@ -57,7 +57,7 @@ pub fn page<'s>(story: &'s Story) -> Page<'s> {
                 what: "days from submission to decision",
                 why: "no decision in any run",
             };
-            spans::draw(canvas, room, &spans, &across);
+            interval_rows::draw(canvas, room, &spans, &across);
         }),
     }
 }

@@ -9,7 +9,7 @@ use super::axis::{Frame, Scale, along};
 use super::canvas::{Anchor, Canvas, width_of};
 use super::labels::shortened;
 use super::style::{BLACK, BLUE, NAME, NOTE, ORANGE, SMALL, TEXT, THIN, Type};
-use super::{leaf, panel};
+use super::{general_page, panel};
 use crate::error::Error;
 use crate::export::{Bar, BarEnd, Picture, Ranking};
 
@@ -26,7 +26,7 @@ const EXPLAINED: &str = "Each number alone was halved (blue) and doubled (orange
 /// When it cannot be drawn.
 pub fn draw(picture: &Picture, outcomes: &[Ranking<Bar>]) -> Result<String, Error> {
     let heights = outcomes.iter().map(|outcome| panel::row(HEIGHT * outcome.rows.len().clamp(2, MOST) as f64));
-    leaf::draw(picture, EXPLAINED, heights, |canvas, rooms| {
+    general_page::draw(picture, EXPLAINED, heights, |canvas, rooms| {
         outcomes.iter().zip(rooms).for_each(|(outcome, room)| bars(canvas, outcome, *room));
     })
 }

@@ -34,7 +34,7 @@ impl Curve {
     /// The stretch of its means, intervals and bands, in the unit of the metric.
     pub fn ends(&self) -> Reach {
         let of = |(_, summary, _): &(f64, Summary, bool)| {
-            let (low, high) = super::spans::ends(summary);
+            let (low, high) = super::interval_rows::ends(summary);
             [low, high, summary.q05, summary.q95]
         };
         Reach::of(self.dots.iter().flat_map(of), 0.05)
@@ -158,7 +158,7 @@ fn ribbon(canvas: &mut Canvas, course: &Curve, at: &impl Fn(f64, f64) -> (f64, f
     };
     if course.dots.len() > 1 {
         canvas.fill(&band(&|s| s.q05, &|s| s.q95), BLUE.faint(COVERS[0]));
-        canvas.fill(&band(&|s| super::spans::ends(s).0, &|s| super::spans::ends(s).1), RED.faint(SURE));
+        canvas.fill(&band(&|s| super::interval_rows::ends(s).0, &|s| super::interval_rows::ends(s).1), RED.faint(SURE));
         let means: Vec<(f64, f64)> = course.dots.iter().map(|(place, summary, _)| at(*place, summary.mean)).collect();
         canvas.line(&means, THICK, RED);
     }
@@ -169,7 +169,7 @@ fn bars(canvas: &mut Canvas, course: &Curve, at: &impl Fn(f64, f64) -> (f64, f64
         let (x, low) = at(*place, summary.q05);
         let (_, high) = at(*place, summary.q95);
         canvas.fill_box((x - 6.0, high), (x + 6.0, low), BLUE.faint(COVERS[0]));
-        let (low, high) = super::spans::ends(summary);
+        let (low, high) = super::interval_rows::ends(summary);
         canvas.line(&[at(*place, low), at(*place, high)], THICK, RED);
     }
 }

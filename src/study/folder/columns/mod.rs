@@ -6,7 +6,7 @@ pub use fixed::{
     OF_BOXES, OF_CONTRASTS, OF_PEELING, OF_RUNS, OF_SERIES, OF_STAGES, OF_SUMMARY, OF_WITHOUT, OF_WORST, column_names,
 };
 
-use super::names::{RAW, RUNS, SERIES, TIMING};
+use super::file_names::{RAW, RUNS, SERIES, TIMING};
 use super::{CONTRASTS, POINTS, SEED, SETTINGS, STAGES, SUMMARY, WITHOUT, table};
 use crate::plan::{AxisHead, Plan, Role};
 use fixed::{COUNT, Definition, OF_RAW, OF_TIMING};

@@ -1,9 +1,9 @@
 //! Plots a row per setting: mean, interval, and bands containing most runs.
 
-use super::{Page, better, finding, heading, measure, signs};
-use crate::export::plot::key::What;
+use super::{Page, better, heading, measure, signs, title};
+use crate::export::plot::interval_rows::{self, Across, Span};
+use crate::export::plot::legend::What;
 use crate::export::plot::panel;
-use crate::export::plot::spans::{self, Across, Span};
 use crate::export::plot::style::{BLUE, PALE, RED};
 use crate::export::survey::{Response, SAMPLED, Survey};
 
@@ -13,8 +13,8 @@ pub fn page(survey: &Survey) -> Option<Page<'_>> {
     if n > SAMPLED || n == 0 || metrics.is_empty() {
         return None;
     }
-    let heights = metrics.iter().map(|_| panel::row(spans::height(n.min(spans::MOST)))).collect();
-    let order = match (survey.levers.len(), n > spans::MOST) {
+    let heights = metrics.iter().map(|_| panel::row(interval_rows::height(n.min(interval_rows::MOST)))).collect();
+    let order = match (survey.levers.len(), n > interval_rows::MOST) {
         (0 | 1, _) => "",
         (_, false) => " The best first.",
         (_, true) => " The twelve best, the best first.",
@@ -26,12 +26,12 @@ pub fn page(survey: &Survey) -> Option<Page<'_>> {
     };
     let notes = format!("{}{order}{grey}", survey.means());
     let signs = signs(survey, [What::Interval, What::Half, What::Most]);
-    Some(Page::titled(&finding::title(survey), signs, (notes, heights), move |canvas, rows| {
+    Some(Page::titled(&title::title(survey), signs, (notes, heights), move |canvas, rows| {
         for (seen, row) in metrics.iter().zip(rows) {
             let room = panel::headed(canvas, *row, &heading(seen), &seen.measure.definition);
             let (measure, unit) = measure(seen.measure.unit);
             let across = Across { measure, unit, what: better(seen), why: "no run has a value" };
-            spans::draw(canvas, room, &spans_of(survey, seen), &across);
+            interval_rows::draw(canvas, room, &spans_of(survey, seen), &across);
         }
     }))
 }
@@ -46,7 +46,7 @@ fn spans_of(survey: &Survey, seen: &Response) -> Vec<Span> {
         };
         order.sort_by(|a, b| score(b).total_cmp(&score(a)).then(a.cmp(b)));
     }
-    order.truncate(spans::MOST);
+    order.truncate(interval_rows::MOST);
     let directed = seen.measure.better.more().is_some() && n > 1;
     let span = |setting: usize| {
         let sight = seen.sights[setting];

@@ -8,18 +8,18 @@
 //! ```
 
 mod ecdf;
-mod finding;
-mod front;
+mod heat_map;
 mod intervals;
-mod map;
-mod time;
+mod pareto_front;
+mod time_series;
+mod title;
 mod trends;
 
 use super::axis::Frame;
 use super::canvas::Canvas;
-use super::key::{Sign, What};
+use super::legend::{Sign, What};
 use super::number::Notation;
-use super::page::{self, Page};
+use super::scenario_page::{self, Page};
 use crate::error::Error;
 use crate::export::survey::{Response, Survey};
 use crate::folder::Kind;
@@ -35,15 +35,15 @@ pub const MOST: usize = 6;
 /// When it cannot be drawn.
 pub fn draw(survey: &Survey, kind: Kind) -> Result<Option<String>, Error> {
     let page = match kind {
-        Kind::Map => map::page(survey),
+        Kind::Map => heat_map::page(survey),
         Kind::Ribbon => trends::ribbon(survey),
         Kind::Multiples => trends::small_panels(survey),
         Kind::Intervals => intervals::page(survey),
-        Kind::Front => front::page(survey),
+        Kind::Front => pareto_front::page(survey),
         Kind::Ecdf => ecdf::page(survey),
-        Kind::Time => time::page(survey),
+        Kind::Time => time_series::page(survey),
     };
-    page.map(|page| page::draw(&survey.head, page)).transpose()
+    page.map(|page| scenario_page::draw(&survey.head, page)).transpose()
 }
 
 /// The picture that every sweep leaves: few settings of one lever as intervals, more of numbers as a ribbon, two levers as a map, all
@@ -55,7 +55,7 @@ pub fn draw(survey: &Survey, kind: Kind) -> Result<Option<String>, Error> {
 pub fn levers(survey: &Survey) -> Result<Option<String>, Error> {
     let kinds: &[Kind] = match survey.levers.as_slice() {
         [] => &[],
-        [_] if survey.settings.len() <= super::spans::MOST => &[Kind::Intervals],
+        [_] if survey.settings.len() <= super::interval_rows::MOST => &[Kind::Intervals],
         [_] => &[Kind::Ribbon, Kind::Intervals],
         _ => &[Kind::Map, Kind::Intervals],
     };

@@ -1,11 +1,11 @@
 //! Ribbon plots along numeric levers: one at full width, or small multiples for a second lever or every axis.
 
-use super::{Page, better, finding, heading, signs};
+use super::{Page, better, heading, signs, title};
 use crate::export::plot::axis::{Frame, Reach};
 use crate::export::plot::canvas::Canvas;
-use crate::export::plot::key::What;
+use crate::export::plot::legend::What;
 use crate::export::plot::trend::{self, Curve, CurveStyle};
-use crate::export::plot::{multiples, panel};
+use crate::export::plot::{panel, small_multiples};
 use crate::export::survey::{Lever, Response, SAMPLED, Survey, Trend, distinct};
 use folkmoot_base::stats::Summary;
 
@@ -30,7 +30,7 @@ pub fn ribbon(survey: &Survey) -> Option<Page<'_>> {
     }
     let notes = format!("{} Filled dots cannot be told from the best, hollow ones can.", survey.means());
     let rows = vec![panel::row(LARGE); metrics.len()];
-    Some(Page::titled(&finding::title(survey), signs(survey, SIGNS), (notes, rows), move |canvas, rows| {
+    Some(Page::titled(&title::title(survey), signs(survey, SIGNS), (notes, rows), move |canvas, rows| {
         for (seen, row) in metrics.iter().zip(rows) {
             let room = panel::headed(canvas, *row, &heading(seen), better(seen));
             let course = along(seen, (lever, numbers), |_| true);
@@ -78,7 +78,7 @@ pub fn small_panels(survey: &Survey) -> Option<Page<'_>> {
         return None;
     }
     let sampled = metrics.iter().any(|seen| !seen.trends.is_empty());
-    let subject = if sampled { strongest(&metrics[0], &rows[0]) } else { finding::title(survey) };
+    let subject = if sampled { strongest(&metrics[0], &rows[0]) } else { title::title(survey) };
     let notes = if sampled {
         "A panel per axis, with the share of the variance between points that it explains by itself (less what noise would), the \
          largest first. At each place: the points near there, whatever their other values; the line is their mean with its 95 % \
@@ -177,7 +177,7 @@ fn strongest(seen: &Response, parts: &[Facet]) -> String {
 
 /// Small panels beside each other.
 fn beside(n: usize) -> usize {
-    multiples::columns(n, 3).max(2)
+    small_multiples::columns(n, 3).max(2)
 }
 
 fn small(canvas: &mut Canvas, room: Frame, seen: &Response, parts: &[Facet]) {

@@ -1,0 +1,150 @@
+//! Sampled power indices of a compound game, from random coalitions and orders, with 95 % intervals. Equivalent members of a
+//! group are pooled, so they get equal indices; a group has its own interval.
+
+use super::stage_outcome::Lot;
+use super::{Compound, Indices, PowerTable, minus, plus};
+use crate::dice::Stream;
+use crate::math;
+use crate::power::sampling::{Z, draws, wilson};
+use crate::power::{Estimate, Method};
+use std::collections::BTreeMap;
+
+/// Asking the rules takes about as long as drawing so many players.
+const ASKING: usize = 10;
+
+/// A player is tossed for, shuffled, and counted in its order.
+const PASSES: usize = 3;
+
+/// Sums for the ratio of two means, part over whole.
+#[derive(Clone, Copy, Default)]
+struct RatioSums {
+    part: f64,
+    whole: f64,
+    /// Part by part, part by whole, whole by whole.
+    products: [f64; 3],
+}
+
+impl RatioSums {
+    fn add(&mut self, part: f64, whole: f64) {
+        let [parts, mixed, wholes] = self.products;
+        let products = [parts + part * part, mixed + part * whole, wholes + whole * whole];
+        *self = RatioSums { part: self.part + part, whole: self.whole + whole, products };
+    }
+
+    /// By linearisation, and wider by what so many draws may never have met.
+    fn estimate(&self) -> Option<Estimate> {
+        let ([parts, mixed, wholes], value) = (self.products, (self.part / self.whole).min(1.0));
+        let error = math::sqrt((parts - 2.0 * value * mixed + value * value * wholes).max(0.0)) / self.whole;
+        let half = Z * error + Z * Z * wholes / (self.whole * self.whole);
+        (self.whole > 0.0).then(|| Estimate { value, low: (value - half).max(0.0), high: (value + half).min(1.0) })
+    }
+}
+
+/// What the draws say of a group, or of equals.
+#[derive(Clone, Copy, Default)]
+struct IndexSums {
+    absolute: RatioSums,
+    swings: RatioSums,
+    prevent: RatioSums,
+    initiate: RatioSums,
+    pivots: f64,
+}
+
+impl IndexSums {
+    /// A coalition carries with this chance, of which so much is lost by leaving and gained by joining.
+    fn add(&mut self, chance: f64, [lost, gained]: [f64; 2]) {
+        self.absolute.add(lost + gained, 1.0);
+        self.prevent.add(lost, chance);
+        self.initiate.add(gained, 1.0 - chance);
+    }
+
+    fn indices(&self, shared_by: usize) -> Indices {
+        let n = shared_by as f64;
+        let each = |all: Estimate| Estimate { value: all.value / n, low: all.low / n, high: all.high / n };
+        Indices {
+            banzhaf_absolute: self.absolute.estimate().expect("something was drawn"),
+            banzhaf: self.swings.estimate().map(each),
+            shapley_shubik: each(wilson(self.pivots, self.absolute.whole)),
+            coleman_prevent: self.prevent.estimate(),
+            coleman_initiate: self.initiate.estimate(),
+        }
+    }
+}
+
+impl Compound {
+    /// As [`Compound::power`], from so many coalitions and as many orders, at least 1; `None` for those of a few seconds.
+    pub fn sampled(&self, group_of: &[usize], n_draws: Option<u32>, stream: &mut Stream) -> PowerTable {
+        let mut classes: BTreeMap<_, Vec<usize>> = BTreeMap::new();
+        group_of.iter().zip(&self.votes).enumerate().for_each(|(player, key)| classes.entry(key).or_default().push(player));
+        let classes: Vec<Vec<usize>> = classes.into_values().collect();
+        let mut class_of = vec![0; group_of.len()];
+        let mut wholes = vec![self.tally([]); group_of.iter().max().map_or(0, |last| last + 1)];
+        for (class, player) in classes.iter().enumerate().flat_map(|(class, all)| all.iter().map(move |one| (class, *one))) {
+            class_of[player] = class;
+            self.shift(&mut wholes[group_of[player]], player, true);
+        }
+        let questions: usize = self.hurdles.iter().map(|(hurdle, _)| hurdle.n_questions()).sum();
+        let tallies = classes.len() + 2 * wholes.len() + group_of.len().ilog2() as usize;
+        let n_draws = n_draws.unwrap_or_else(|| draws(PASSES * group_of.len() + ASKING * questions * tallies));
+        let [mut equals, mut groups] = [classes.len(), wholes.len()].map(|n| vec![IndexSums::default(); n]);
+        // The first of equals stands for each of them: the votes of a crowd lie all over the memory.
+        let firsts: Vec<usize> = class_of.iter().map(|class| classes[*class][0]).collect();
+        let (mut act, mut order) = (RatioSums::default(), firsts.clone());
+        for _ in 0..n_draws {
+            let (mut heads, mut parts) = (vec![0; classes.len()], vec![self.tally([]); wholes.len()]);
+            for &player in firsts.iter().filter(|_| stream.uniform() < 0.5) {
+                heads[class_of[player]] += 1;
+                self.shift(&mut parts[group_of[player]], player, true);
+            }
+            let mut tally = parts.iter().fold(self.tally([]), |sum, part| plus(&sum, part));
+            let chance = self.chance(&tally, Lot::Fair);
+            act.add(chance, 1.0);
+            let (mut by_class, mut by_group) = (Vec::with_capacity(classes.len()), vec![0.0; wholes.len()]);
+            for ((class, heads), sums) in classes.iter().zip(heads).zip(&mut equals) {
+                let turns = [(heads, false, chance), (class.len() - heads, true, 1.0 - chance)].map(|(n, joins, at_stake)| {
+                    if n == 0 || at_stake <= 0.0 {
+                        return 0.0;
+                    }
+                    self.shift(&mut tally, class[0], joins);
+                    let change = (self.chance(&tally, Lot::Fair) - chance).abs();
+                    self.shift(&mut tally, class[0], !joins);
+                    n as f64 * change
+                });
+                sums.add(chance, turns.map(|turns| turns / class.len() as f64));
+                by_class.push(turns[0] + turns[1]);
+                by_group[group_of[class[0]]] += turns[0] + turns[1];
+            }
+            for ((part, whole), sums) in parts.iter().zip(&wholes).zip(&mut groups) {
+                let others = minus(&tally, part);
+                sums.add(chance, [&others, &plus(&others, whole)].map(|tally| (self.chance(tally, Lot::Fair) - chance).abs()));
+            }
+            let all: f64 = by_group.iter().sum();
+            equals
+                .iter_mut()
+                .zip(by_class)
+                .chain(groups.iter_mut().zip(by_group))
+                .for_each(|(sums, own)| sums.swings.add(own, all));
+            stream.shuffle(&mut order);
+            let pivot = self.pivot(&order, stream.uniform());
+            equals[class_of[pivot]].pivots += 1.0;
+            groups[group_of[pivot]].pivots += 1.0;
+        }
+        PowerTable {
+            method: Method::Sampled { draws: n_draws },
+            act: act.estimate().expect("something was drawn"),
+            parties: class_of.iter().map(|class| equals[*class].indices(classes[*class].len())).collect(),
+            groups: groups.iter().map(|sums| sums.indices(1)).collect(),
+        }
+    }
+
+    /// The player with whom the chance of carrying rises above a bar, by bisection.
+    fn pivot(&self, mut order: &[usize], bar: f64) -> usize {
+        let mut before = self.tally([]);
+        while order.len() > 1 {
+            let (early, late) = order.split_at(order.len() / 2);
+            let with = plus(&before, &self.tally(early.iter().copied()));
+            if self.chance(&with, Lot::Fair) > bar { order = early } else { (order, before) = (late, with) }
+        }
+        order[0]
+    }
+}

@@ -1,0 +1,94 @@
+//! Counts the coalitions of each size that weigh less than a limit: the basis of every exact power index.
+//!
+//! A player is pivotal for `s` others if they weigh too little for `s` members but, with the player, enough for `s + 1`: the
+//! difference of two such counts.
+
+use super::class_counting;
+use super::dynamic_programming;
+use super::game_reduction::Reduction;
+use super::meet_in_middle::{self, Halves};
+use super::swings::{Census, Swings};
+use num_bigint::BigUint;
+
+/// Largest cost of an exact answer, in machine operations: a few seconds.
+const MAX_STEPS: f64 = 2e9;
+
+/// The swings of a game, or `None` where counting would take too long. Sizes are told apart where `by_size` or the game asks.
+pub(super) fn swings(game: &Reduction, by_size: bool) -> Option<Swings> {
+    let by_size = by_size || !game.is_flat();
+    let table = dynamic_programming::cost(game, by_size).unwrap_or(f64::INFINITY);
+    let (halves, heads) = (meet_in_middle::cost(game), cost_by_heads(game));
+    let least = table.min(halves).min(heads);
+    if least > MAX_STEPS {
+        return None;
+    }
+    // Heads first: where costs are near each other it needs the least memory.
+    if heads <= least {
+        return Some(by_heads(game));
+    }
+    if halves <= least {
+        return Some(differences(game, by_size, &Halves(game)));
+    }
+    dynamic_programming::build(game, by_size).map(|table| differences(game, by_size, table.as_ref()))
+}
+
+/// Machine operations that counting heads of each weight takes.
+fn cost_by_heads(game: &Reduction) -> f64 {
+    // A product of two numbers of `n` bits and a sum, with their allocations, for each way and question.
+    let limbs = (game.n_players() / 64 + 1) as f64;
+    class_counting::ways(&game.members()) * (100.0 + limbs * limbs) * 2.0 * (game.classes.len() + 1) as f64
+}
+
+fn by_heads(game: &Reduction) -> Swings {
+    let wins = |heads: &[usize]| {
+        let parts = heads.iter().zip(&game.classes).map(|(&n, class)| n as u128 * u128::from(class.weight));
+        parts.sum::<u128>() >= game.quotas[heads.iter().sum::<usize>()]
+    };
+    let found = class_counting::swings(&game.members(), game.class_of.clone(), wins);
+    let winning = if game.dual { (BigUint::from(1_u8) << found.n_players) - found.winning } else { found.winning };
+    Swings { winning, ..found }
+}
+
+fn differences(game: &Reduction, by_size: bool, census: &dyn Census) -> Swings {
+    let n_players = game.n_players();
+    let n_limits = if by_size { n_players } else { 1 };
+    let too_light = &game.quotas[..n_limits];
+    let classes = game.classes.iter().enumerate().map(|(class, players)| {
+        let weight = u128::from(players.weight);
+        let still_too_light: Vec<u128> = game.quotas[1..=n_limits].iter().map(|quota| quota.saturating_sub(weight)).collect();
+        let (before, after) = (census.lighter(Some(class), too_light), census.lighter(Some(class), &still_too_light));
+        before.into_iter().zip(after).map(|(b, a)| b - a).collect()
+    });
+    let all_sizes = if by_size { &game.quotas[..] } else { too_light };
+    let losing: BigUint = census.lighter(None, all_sizes).into_iter().sum();
+    let winning = if game.dual { losing } else { (BigUint::from(1_u8) << n_players) - losing };
+    Swings { class_of: game.class_of.clone(), n_players, winning, classes: classes.collect() }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::power::game::Game;
+    use proptest::prelude::*;
+
+    proptest! {
+        #[test]
+        fn all_ways_of_counting_agree(
+            weights in prop::collection::vec(0_u64..12, 1..9),
+            quota in 1_u128..60,
+            heads in 0_usize..6,
+            alone in prop::option::of(3_usize..9),
+        ) {
+            for game in [Game::weighted(&weights, quota), Game::double_majority(&weights, heads, quota, alone)] {
+                let Ok(game) = game else { continue };
+                let small = Reduction::of(&game);
+                for by_size in [true, !small.is_flat()] {
+                    let by_table = dynamic_programming::build(&small, by_size).expect("small numbers fit");
+                    let by_table = differences(&small, by_size, by_table.as_ref());
+                    prop_assert_eq!(&by_table, &differences(&small, by_size, &Halves(&small)));
+                    prop_assert!(!by_size || by_table == by_heads(&small));
+                }
+            }
+        }
+    }
+}

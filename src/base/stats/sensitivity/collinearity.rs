@@ -1,0 +1,48 @@
+//! Detects correlated inputs, whose effects cannot be separated.
+
+use super::input::{Input, columns};
+use super::partial_correlation::ranks;
+use super::regression::{correlations, is_open, take_out};
+use super::resample::once;
+
+/// What is left of the variance of an input once others are known, below which it moves along with them.
+///
+/// # Source
+/// Marquardt, "Generalized inverses, ridge regression, biased linear estimation, and nonlinear estimation" (1970): a variance that
+/// others inflate ten times.
+const LEFT: f64 = 0.1;
+
+/// Groups of inputs of which some give others away, as numbers or by their ranks; inputs that move alone are in none.
+pub fn groups(inputs: &[Input]) -> Vec<Vec<usize>> {
+    let (owners, values) = columns(inputs);
+    let ranked: Vec<Vec<f64>> = values.iter().map(|column| ranks(column)).collect();
+    let mut group: Vec<usize> = (0..inputs.len()).collect();
+    for columns in [&values, &ranked] {
+        let columns: Vec<&[f64]> = columns.iter().map(Vec::as_slice).collect();
+        let n = columns.first().map_or(0, |column| column.len());
+        let matrix = correlations(&columns, &once(n));
+        for (column, &owner) in owners.iter().enumerate() {
+            for other in given_away(matrix.clone(), column, &owners, n) {
+                let (old, new) = (group[owners[other]], group[owner]);
+                group.iter_mut().filter(|group| **group == old).for_each(|group| *group = new);
+            }
+        }
+    }
+    let of = |number: usize| (0..inputs.len()).filter(|input| group[*input] == number).collect::<Vec<usize>>();
+    (0..inputs.len()).map(of).filter(|group| group.len() > 1).collect()
+}
+
+/// The few columns of other inputs that leave nothing of a column over `n` rows, the most telling first; empty if all of them leave
+/// something.
+fn given_away(mut matrix: Vec<Vec<f64>>, column: usize, owners: &[usize], n: usize) -> Vec<usize> {
+    let mut by: Vec<usize> = Vec::new();
+    // Each column that is known takes a row's worth of variance along, whatever it is.
+    while matrix[column][column] * (n as f64 - 1.0) > LEFT * (n as f64 - 1.0 - by.len() as f64) {
+        let takes = |other: usize| matrix[column][other] * matrix[column][other] / matrix[other][other];
+        let open = |other: &usize| owners[*other] != owners[column] && !by.contains(other) && is_open(&matrix, *other);
+        let Some(most) = (0..owners.len()).filter(open).max_by(|a, b| takes(*a).total_cmp(&takes(*b))) else { return Vec::new() };
+        take_out(&mut matrix, most);
+        by.push(most);
+    }
+    by
+}

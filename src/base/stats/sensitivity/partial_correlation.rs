@@ -1,0 +1,70 @@
+//! Partial rank correlation: does the outcome rise with an input where all other inputs are held?
+
+use super::pawn::steps;
+use super::regression::{correlations, is_open, take_out};
+use crate::math;
+
+/// Ranks that are compared.
+pub struct Ranks {
+    /// Those of the columns of inputs; the outcome's last.
+    columns: Vec<Vec<f64>>,
+    /// By column of an input: columns that move together with it, and are not held.
+    along: Vec<Vec<usize>>,
+}
+
+impl Ranks {
+    /// The ranks of equally long columns, the outcome last.
+    pub fn new<'c>(columns: impl Iterator<Item = &'c [f64]>, along: Vec<Vec<usize>>) -> Ranks {
+        Ranks { columns: columns.map(ranks).collect(), along }
+    }
+
+    /// Partial correlation of each column with the last, all other columns held but those that move together with it; rows count
+    /// so often, and the last column's rows are taken in this order.
+    ///
+    /// * returns: -1 to 1, one per column but the last; `None` for a column without variance, or with none that others leave it,
+    ///   and for all columns where there are not enough rows.
+    ///
+    /// # Source
+    /// Iman and Helton, "An investigation of uncertainty and sensitivity analysis techniques for computer models" (1988). Resamples
+    /// keep the ranks of the whole: ranks taken anew would tie rows drawn twice and hide effects that are small and sure.
+    pub fn partial(&self, weights: &[f64], order: Option<&[usize]>) -> Vec<Option<f64>> {
+        let last = self.columns.len() - 1;
+        let dealt: Option<Vec<f64>> = order.map(|order| order.iter().map(|&row| self.columns[last][row]).collect());
+        let outcome = dealt.as_ref().unwrap_or(&self.columns[last]);
+        let columns: Vec<&[f64]> = self.columns[..last].iter().chain([outcome]).map(Vec::as_slice).collect();
+        let matrix = correlations(&columns, weights);
+        // All inputs but some, taken out of the outcome.
+        let without = |along: &[usize]| {
+            let mut matrix = matrix.clone();
+            let held = (0..last).filter(|column| !along.contains(column) && take_out(&mut matrix, *column)).count();
+            (held + 3 <= weights.len()).then_some(matrix)
+        };
+        let all = without(&[]);
+        let of = |column: usize| {
+            let along = &self.along[column];
+            let own = if along.is_empty() { None } else { without(along) };
+            correlation(if along.is_empty() { all.as_ref() } else { own.as_ref() }?, column, last)
+        };
+        if is_open(&matrix, last) { (0..last).map(of).collect() } else { vec![None; last] }
+    }
+}
+
+/// The partial correlation of a column with the last, once all columns but the last are taken out.
+fn correlation(matrix: &[Vec<f64>], column: usize, last: usize) -> Option<f64> {
+    let (coefficient, inverse) = (matrix[column][last], matrix[column][column]);
+    // Where inputs say all of the outcome, what is left of it is rounding.
+    let left = inverse * matrix[last][last].max(1e-12);
+    // Of a column that could not be taken out there is no inverse, which is 1 and more.
+    (inverse > 0.5).then(|| (coefficient / math::sqrt(coefficient * coefficient + left)).clamp(-1.0, 1.0))
+}
+
+/// Ranks from 1; equal values share the mean of theirs.
+pub fn ranks(column: &[f64]) -> Vec<f64> {
+    let (mut ranks, mut before) = (vec![0.0; column.len()], 0.0);
+    for step in steps(column) {
+        let size = step.len() as f64;
+        step.iter().for_each(|&row| ranks[row] = before + 0.5 * (size + 1.0));
+        before += size;
+    }
+    ranks
+}

@@ -1,0 +1,155 @@
+//! Finds a seat whose weight lets it pass or block everything. Rules that name one person, count heads or need unanimity are
+//! explicit about this already.
+
+use super::amended;
+use super::stage_context::{SeatHolder, StageContext};
+use crate::control::{Procedure, procedures};
+use crate::engine::Simulation;
+use crate::scenario::Scenario;
+use crate::world::World;
+use folkmoot_base::format::percent;
+use folkmoot_base::rules::choice::Says;
+use folkmoot_base::rules::weight::Measure;
+use folkmoot_base::rules::{Asks, Defect, Flaw, Next, Verdict};
+use folkmoot_base::units::PartyId;
+
+/// Keys and values that are tried as mends, the mildest first. A rule refuses those that it does not have.
+const MENDS: [(&str, &str); 11] = [
+    ("cap", "\"30%\""),
+    ("cap", "\"20%\""),
+    ("cap", "\"10%\""),
+    ("cap", "\"5%\""),
+    ("cap", "\"1%\""),
+    ("weight", "\"per_seat\""),
+    ("objections", "{ seats = 2 }"),
+    ("majority", "{ at_least = \"2/3\" }"),
+    ("majority", "\"half\""),
+    ("approval", "\"50%\""),
+    ("quorum", "{ participation = \"50%\" }"),
+];
+
+/// Stages for which mends are tried: each try reads the scenario anew.
+const MOST_MENDED: usize = 8;
+
+/// What a seat can do against all others.
+#[derive(Clone, Copy, PartialEq)]
+enum Feat {
+    Pass,
+    Stop,
+    Boycott,
+    /// Where the rule is no game of yes and no.
+    Outweigh,
+}
+
+/// A seat that decides a stage.
+pub struct DecisiveSeat<'s> {
+    venue: StageContext<'s>,
+    feat: Feat,
+    party: PartyId,
+    /// Its share of the weight, 0 to 1; `None` where all seats weigh alike.
+    share: Option<f64>,
+    /// Whether other runs have another such seat, or another share.
+    varies: bool,
+}
+
+/// The heaviest such seat of every stage that has one.
+pub fn all<'s>(world: &World<'s>) -> Vec<DecisiveSeat<'s>> {
+    StageContext::all(world.scenario()).into_iter().filter_map(|venue| DecisiveSeat::of(world, venue)).collect()
+}
+
+/// Those whose no is not overruled further on the way.
+pub fn defects(scenario: &Scenario, seats: &[DecisiveSeat]) -> Vec<Defect> {
+    let procedures = if seats.iter().any(|seat| seat.feat == Feat::Stop) { procedures(scenario) } else { Vec::new() };
+    let lasting = seats.iter().filter(|seat| seat.has_last_word(&procedures));
+    lasting.enumerate().map(|(idx, seat)| seat.defect(if idx < MOST_MENDED { &MENDS } else { &[] })).collect()
+}
+
+impl<'s> DecisiveSeat<'s> {
+    /// Whether the stage has such a seat in another run too.
+    pub fn recurs(&mut self, world: &World) -> bool {
+        let other = DecisiveSeat::of(world, self.venue);
+        other.inspect(|other| self.varies |= (other.party, other.share) != (self.party, self.share)).is_some()
+    }
+
+    fn of(world: &World, venue: StageContext<'s>) -> Option<DecisiveSeat<'s>> {
+        let (rule, body) = (&venue.stage().mechanism, venue.body()?);
+        let seats = venue.holders(world);
+        let whole: u64 = seats.iter().map(|(.., weight)| weight.0).sum();
+        // Where groups are counted apart, a seat in a small one is worth more.
+        let has_groups = rule.counts_groups() || !rule.shares_of_groups().is_empty();
+        let is_equal = !has_groups && seats.iter().all(|(.., weight)| *weight == seats[0].2);
+        let n_seats = body.drawn.map_or(seats.len(), |panel| seats.len().min(panel as usize));
+        let shares = rule.shares();
+        let is_said =
+            shares.iter().any(|(_, share, _)| if venue.takes_objections() { share.num == 0 } else { share.num == share.den });
+        let is_earned = rule.weighting().basis.reads(Measure::Reputation);
+        let is_plain = if is_equal { n_seats < 3 || shares.is_empty() || is_earned } else { n_seats < seats.len() };
+        if !(rule.counts_weight() || has_groups || rule.is_joint()) || is_plain {
+            return None;
+        }
+        let seats = &seats[..n_seats];
+        let passes = |side: &dyn Fn(PartyId) -> Option<bool>| venue.verdict(seats, side) == Verdict::Pass;
+        let feat = |&(_, one, weight): &SeatHolder| match rule.play() {
+            // Where money or ballots are shared out, weight may count by its root.
+            Err(_) if rule.is_joint() && matches!(rule.asks(), Asks::Ballot | Asks::Choice(Says::Parts)) => None,
+            Err(_) => (weight.0 > whole / 2).then_some(Feat::Outweigh),
+            Ok(_) if !passes(&|_| Some(true)) || passes(&|_| Some(false)) || is_said => None,
+            Ok(_) if passes(&|party| Some(party == one)) => Some(Feat::Pass),
+            Ok(_) if !passes(&|party| Some(party != one)) => Some(Feat::Stop),
+            Ok(_) => (rule.delegation().is_none() && !passes(&|party| (party != one).then_some(true))).then_some(Feat::Boycott),
+        };
+        let heaviest =
+            seats.chunk_by(|one, next| one.0 == next.0).filter_map(|group| group.iter().rev().max_by_key(|seat| seat.2));
+        let (feat, &(_, party, weight)) =
+            heaviest.filter_map(|seat| Some((feat(seat)?, seat))).rev().max_by_key(|(_, seat)| seat.2)?;
+        Some(DecisiveSeat {
+            venue,
+            feat,
+            party,
+            share: (!is_equal).then(|| weight.0 as f64 / whole.max(1) as f64),
+            varies: false,
+        })
+    }
+
+    fn has_last_word(&self, procedures: &[Procedure]) -> bool {
+        let DecisiveSeat { venue, party, .. } = self;
+        let is_final = |next| matches!(next, Next::Reject | Next::Revise { .. });
+        let ways = procedures.iter().filter(|way| way.kind == venue.kind() && way.stages.contains(&venue.id));
+        let mut controls = ways.filter_map(|way| way.control.as_ref().ok());
+        match self.feat {
+            Feat::Pass | Feat::Outweigh => true,
+            Feat::Stop => is_final(venue.stage().on_block) || controls.any(|control| control.stop.parties.contains(party)),
+            Feat::Boycott => is_final(venue.stage().on_lapse),
+        }
+    }
+
+    fn defect(&self, mends: &[(&str, &str)]) -> Defect {
+        let DecisiveSeat { venue, party, .. } = *self;
+        let (scenario, stage) = (venue.scenario, &venue.stage().name);
+        let group = scenario.groups.iter().find(|group| group.parties().contains(&party.idx())).expect("a party has a group");
+        let who = match self.share.map(percent) {
+            None => "any one seat".to_owned(),
+            Some(share) if self.varies => format!("one seat, with {share} of the votes in the first run,"),
+            Some(share) => format!("`{}`, with {share} of the votes,", group.name_of(group.place_of(party))),
+        };
+        let message = match self.feat {
+            Feat::Pass => format!("{who} can pass any proposal in `{stage}` against all others"),
+            Feat::Stop => format!("{who} can block any proposal in `{stage}` against all others"),
+            Feat::Boycott => format!("{who} can block any proposal in `{stage}` by not taking part"),
+            Feat::Outweigh => format!("{who} outweighs all others together in `{stage}`"),
+        };
+        let helps = |(key, value): &&(&str, &str)| {
+            amended(scenario, venue.rule_path(key), value).is_some_and(|scenario| {
+                let (sim, venue) = (Simulation::new(&scenario, 0), StageContext { scenario: &scenario, ..venue });
+                DecisiveSeat::of(sim.world(), venue).is_none()
+                    && super::unreachable_outcomes::defects(sim.world(), &venue).is_empty()
+            })
+        };
+        let mend = mends.iter().find(helps).map(|(key, value)| format!("write `{key} = {value}` in this rule"));
+        let hint = format!(
+            "unless that is intended, {}",
+            mend.as_deref().unwrap_or("distribute the votes more evenly, or change the threshold")
+        );
+        Defect::new(Flaw::DecisiveSeat, venue.rule_path("weight"), message, hint)
+    }
+}

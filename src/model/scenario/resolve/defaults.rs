@@ -1,0 +1,62 @@
+//! Fills in defaults that depend on other parts of the file, making every value explicit.
+
+use super::reference_cost::median_of_mixture;
+use crate::scenario::file::route::AtFile;
+use crate::scenario::file::{Positive, ScenarioFile, StageFile};
+
+/// Writes out what archetypes, tables, costs and meetings decide.
+pub fn fill(file: &mut ScenarioFile) {
+    for (_, group) in &mut file.people.0 {
+        if group.count.is_none() && !group.members.is_empty() {
+            group.count = u32::try_from(group.members.len()).ok();
+        }
+        group.set_traits(group.traits().over(group.archetype.traits()));
+    }
+    for (_, cell) in &mut file.cells.0 {
+        cell.people = cell.people.clone().over(cell.archetype.traits());
+    }
+    if file.constituents.is_empty() {
+        let names = file.people.0.iter().map(|(name, _)| name).chain(file.cells.0.iter().map(|(name, _)| name));
+        file.constituents = names.cloned().collect();
+    }
+    if file.value.reference_cost.is_none() {
+        file.value.reference_cost = Some(Positive(reference_cost(file)));
+    }
+    fill_stages(file);
+}
+
+fn reference_cost(file: &ScenarioFile) -> f64 {
+    let work = file.cells.0.iter().filter_map(|(_, cell)| cell.work.as_ref()).map(|work| (work.arrivals.per_day(), work.size.0));
+    let streams = file.proposals.0.iter().map(|(_, stream)| (stream.arrivals.per_day(), stream.size.0));
+    median_of_mixture(&work.chain(streams).collect::<Vec<_>>()).unwrap_or(1.0)
+}
+
+fn fill_stages(file: &mut ScenarioFile) {
+    let meeting: Vec<String> = {
+        let bodies = file.bodies.0.iter().filter(|(_, body)| body.meets.is_some()).map(|(name, _)| name.clone());
+        let cells = file.cells.0.iter().filter(|(_, cell)| cell.meets.is_some()).map(|(name, _)| name.clone());
+        let all_cells = !file.cells.0.is_empty() && file.cells.0.iter().all(|(_, cell)| cell.meets.is_some());
+        bodies.chain(cells).chain(all_cells.then(|| "own_cell".to_owned())).collect()
+    };
+    let meets = |body: &str| meeting.iter().any(|name| name == body);
+    let judging = file.judging;
+    for stage in file.decisions.0.iter_mut().flat_map(|(_, kind)| &mut kind.route) {
+        if stage.at.is_none() && stage.is_talked_over() && stage.decider().is_some_and(meets) {
+            stage.at = Some(AtFile::Meeting);
+        }
+        if stage.judging.is_none() && stage.judge().is_some_and(|judge| !meets(judge)) {
+            stage.judging = Some(judging);
+        }
+    }
+}
+
+impl StageFile {
+    /// The body that judges objections, as the file calls it; `None` if nobody does.
+    pub(super) fn judge(&self) -> Option<&str> {
+        match self.judged_by() {
+            "nobody" => None,
+            "other_members" => self.decider(),
+            judge => Some(judge),
+        }
+    }
+}

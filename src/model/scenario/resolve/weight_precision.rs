@@ -1,0 +1,215 @@
+//! Chooses the precision of voting weight for tokens and money.
+//!
+//! Weight is a whole number of small units whose sums must fit 64 bits. A millionth of a vote serves wherever all holdings are
+//! multiples of it and there are fewer than some 10^12 votes. Elsewhere another unit does, so that registers of any length are exact:
+//!
+//! ```text
+//!   holdings -- divided by what all have in common -- times the largest power of ten that leaves room --> weight
+//! ```
+//!
+//! Shares of weight are what they were. Amounts of votes in rules are told in the same unit, by [`super::weight`].
+
+use super::Resolver;
+use crate::scenario::Distribution;
+use crate::scenario::file::token_amount::TokenAmount;
+use crate::scenario::file::{Law, MemberFile, ScenarioFile, Traits};
+use folkmoot_base::units::{Money, Weight, common_measure};
+use num_bigint::BigUint;
+
+/// Most that all seats may weigh together, and most hundredths that all may pledge: a quarter of what fits.
+const MOST: u64 = u64::MAX / 4;
+
+/// Places behind the point of a vote that count where no register is finer.
+const PLACES: u32 = 6;
+
+/// Most places that a token can have.
+pub(super) const MOST_PLACES: u32 = 40;
+
+/// Digits behind the first of a number of whole tokens that nobody holds.
+const TOO_MANY: u32 = 18;
+
+/// From what is held to weight.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Grain {
+    /// Places behind the point of a vote with which holdings are told first.
+    places: u32,
+    /// What those are divided by.
+    common: BigUint,
+    /// What they are multiplied with then.
+    times: BigUint,
+    /// Units of weight in a hundredth of money.
+    pub per_hundredth: u64,
+}
+
+impl Default for Grain {
+    /// Millionths of a vote.
+    fn default() -> Grain {
+        let one = BigUint::from(1_u8);
+        Grain { places: PLACES, common: one.clone(), times: one, per_hundredth: Weight::ONE.0 / Money::MAJOR }
+    }
+}
+
+impl Grain {
+    /// Whether tokens are counted in millionths of a vote.
+    pub fn is_usual(&self) -> bool {
+        self.places == PLACES && self.common == self.times
+    }
+
+    /// Units of weight in one token.
+    pub fn per_token(&self) -> f64 {
+        let float = |number: BigUint| number.to_string().parse::<f64>().expect("digits are a number");
+        float(ten_to(self.places) * &self.times) / float(self.common.clone())
+    }
+
+    /// What a row holds, as weight.
+    pub fn weight(&self, held: &TokenAmount, decimals: Option<u32>) -> Weight {
+        weight(in_places(held, decimals, self.places) * &self.times / &self.common)
+    }
+
+    /// The least weight that is no less than so many votes.
+    pub fn at_least(&self, votes: Weight) -> Weight {
+        let parts = BigUint::from(votes.0) * ten_to(self.places - PLACES) * &self.times;
+        weight((parts + &self.common - 1_u8) / &self.common)
+    }
+}
+
+/// More than fits is more than there is.
+fn weight(units: BigUint) -> Weight {
+    Weight(u64::try_from(units).unwrap_or(u64::MAX))
+}
+
+impl Resolver<'_, '_> {
+    /// The unit in which everything that is held, and what may be drawn besides, can be summed up.
+    pub(super) fn grain(&mut self) -> Grain {
+        self.check_units();
+        let (file, per_hundredth) = (self.file, self.per_hundredth());
+        let groups = || file.people.0.iter().map(|(_, group)| group);
+        let places = groups().filter_map(|group| group.decimals).max().unwrap_or(0).clamp(PLACES, MOST_PLACES);
+        let rows =
+            || groups().flat_map(|group| group.members.iter().filter_map(|row| Some((row.tokens.as_ref()?, group.decimals))));
+        let listed: BigUint = rows().map(|(held, decimals)| in_places(held, decimals, places)).sum();
+        let drawn = most_drawn(file, |row| row.tokens.is_some(), |traits| traits.tokens);
+        let whole = listed + BigUint::from((drawn * Weight::ONE.0 as f64) as u128) * ten_to(places - PLACES);
+        let exact: Vec<BigUint> =
+            rows().filter(|(_, decimals)| decimals.is_some()).map(|(held, decimals)| in_places(held, decimals, places)).collect();
+        let (finer, most) = (ten_to(places - PLACES), BigUint::from(MOST));
+        if whole <= &most * &finer && exact.iter().all(|held| (held % &finer) == BigUint::ZERO) {
+            return Grain { per_hundredth, ..Grain::default() };
+        }
+        // Without a register to keep exact, any unit will do.
+        let common = common_measure(exact.iter());
+        let common = if common == BigUint::ZERO { ten_to(2 * MOST_PLACES) } else { common };
+        let whole = whole.max(BigUint::from(1_u8));
+        let room = &most * &common / &whole;
+        if room == BigUint::ZERO {
+            let zeros = digits(&(whole / most));
+            self.warn_rounded(zeros, places, &exact);
+            return Grain { places, common: ten_to(zeros), times: BigUint::from(1_u8), per_hundredth };
+        }
+        let times = ten_to(digits(&room) - 1);
+        Grain { places, common, times, per_hundredth }
+    }
+
+    /// Says how finely holdings count whose sum has more digits than can be exact.
+    fn warn_rounded(&mut self, zeros: u32, places: u32, held: &[BigUint]) {
+        let file = self.file;
+        let Some((name, _)) = file.people.0.iter().find(|(_, group)| group.decimals.is_some()) else { return };
+        let rounded = rounded_down(zeros, places, held.iter());
+        let message = format!("the holdings have too many digits to be added exactly: tokens are {rounded}");
+        self.warn(&format!("people.{name}.decimals"), message, "accept this, or round the holdings in the table yourself");
+    }
+
+    /// Looks for tokens that are told in another unit than the scenario says.
+    fn check_units(&mut self) {
+        let file = self.file;
+        let rows = |in_units: bool| {
+            let groups = file.people.0.iter().filter(move |(_, group)| group.decimals.is_some() == in_units);
+            let rows = groups.flat_map(|(name, group)| {
+                group.members.iter().enumerate().map(move |(at, row)| ((name.as_str(), at, row), group.decimals))
+            });
+            rows.filter_map(|(row, decimals)| Some((row, row.2.tokens.as_ref()?, decimals)))
+        };
+        let all: BigUint = rows(true).map(|(_, held, decimals)| in_places(held, decimals, MOST_PLACES)).sum();
+        let first = rows(true).find(|(_, held, _)| held.in_parts(0) != BigUint::ZERO);
+        if let Some((row, held, _)) = first.filter(|_| all < ten_to(MOST_PLACES)) {
+            let message = format!("expected tokens in their smallest unit, found `{held}`, and less than one token in total");
+            self.error_in_row(row, "tokens", message, "these look like whole tokens: remove `decimals`");
+        }
+        if let Some((row, held, _)) = rows(false).find(|(_, held, _)| held.in_parts(0) >= ten_to(TOO_MANY)) {
+            let message = format!("`{held}` is larger than the supply of any token");
+            let hint = "if it is given in the smallest unit, add `decimals = 18` to the group; otherwise add `decimals = 0`";
+            let problem = self.in_row(row, "tokens", message).hint(hint).warning();
+            self.problems.push(problem);
+        }
+    }
+
+    /// Units of weight in a hundredth of money: ten thousand, so that a major unit is a vote, or as many as leave room for all.
+    fn per_hundredth(&mut self) -> u64 {
+        let listed = |row: &MemberFile| row.pledge.map_or(0.0, |pledge| pledge.0);
+        let listed: f64 = self.file.people.0.iter().flat_map(|(_, group)| group.members.iter().map(listed)).sum();
+        let drawn = most_drawn(self.file, |row| row.pledge.is_some(), |traits| traits.pledge);
+        let purses = most_drawn(self.file, |_| false, |traits| traits.purse.map(|purse| Law(Distribution::Fixed(purse.0))));
+        let (money, most) = (listed + drawn + purses, MOST as f64);
+        let hundredths = money * Money::MAJOR as f64;
+        if hundredths > most {
+            let message = format!("expected at most {:.1e} of money in total, found {money:.1e}", most / Money::MAJOR as f64);
+            self.error_with("people", message, "use a larger unit of account");
+        }
+        let usual = Grain::default().per_hundredth;
+        [usual, usual / 100].into_iter().find(|per| hundredths * *per as f64 <= most).unwrap_or(1)
+    }
+}
+
+/// What all who have no number of their own may have together, in all but one run of a million.
+fn most_drawn(file: &ScenarioFile, has_own: fn(&MemberFile) -> bool, law: fn(&Traits) -> Option<Law>) -> f64 {
+    let groups = file.people.0.iter().map(|(_, group)| {
+        let own = group.members.iter().filter(|row| has_own(row)).count();
+        (law(&group.traits()), f64::from(group.count.unwrap_or(0)) - own as f64)
+    });
+    let cells = file.cells.0.iter().map(|(_, cell)| (law(&cell.people), f64::from(cell.members)));
+    let sums = groups.chain(cells).filter(|(_, n)| *n > 0.0).map(|(law, n)| match Law::distribution(law) {
+        law @ (Distribution::Fixed(_) | Distribution::Uniform { .. }) => n * law.highest(n),
+        // One may draw the highest; the others stay around the mean, where there is one.
+        law => 2.0 * (n * law.moments().0.min(law.highest(n)) + law.highest(n)),
+    });
+    sums.filter(|sum| *sum > 0.0).sum()
+}
+
+/// A row's holding with so many places behind the point of a vote, rounded down.
+fn in_places(held: &TokenAmount, decimals: Option<u32>, places: u32) -> BigUint {
+    let decimals = decimals.map(|decimals| decimals.min(MOST_PLACES));
+    match decimals.map(|decimals| places.checked_sub(decimals).ok_or_else(|| decimals - places)) {
+        None => held.in_parts(PLACES) * ten_to(places - PLACES),
+        Some(Ok(more)) => held.in_parts(0) * ten_to(more),
+        Some(Err(fewer)) => held.in_parts(0) / ten_to(fewer),
+    }
+}
+
+/// What rounding down to so many zeros does to numbers with so many places: a half sentence.
+pub fn rounded_down<'n>(zeros: u32, places: u32, held: impl Iterator<Item = &'n BigUint>) -> String {
+    let smallest = held.filter(|held| **held != BigUint::ZERO).min().map_or(0, digits);
+    let unit = power_of_ten(zeros, places);
+    let least = match smallest.checked_sub(zeros + 1) {
+        Some(finer @ 0..=6) => format!("at most {} % of the smallest holding", power_of_ten(2, finer)),
+        Some(_) => "less than a millionth of the smallest holding".to_owned(),
+        None => "and smaller holdings count as zero".to_owned(),
+    };
+    format!("rounded down to multiples of {unit}, {least}")
+}
+
+/// `10^(up - down)` in plain digits.
+fn power_of_ten(up: u32, down: u32) -> String {
+    match down.checked_sub(up) {
+        None | Some(0) => ten_to(up - down).to_string(),
+        Some(places) => format!("0.{:0>width$}", 1, width = places as usize),
+    }
+}
+
+/// How many digits a whole number has.
+fn digits(number: &BigUint) -> u32 {
+    u32::try_from(number.to_string().len()).unwrap_or(u32::MAX)
+}
+
+fn ten_to(power: u32) -> BigUint {
+    BigUint::from(10_u8).pow(power)
+}

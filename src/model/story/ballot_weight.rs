@@ -1,0 +1,96 @@
+//! Reports the weight of ballots where a rule counts weight and weights differ.
+
+use super::stage_tally::{Tally, heads};
+use super::words;
+use crate::scenario::Scenario;
+use folkmoot_base::rules::quorum::{Gap, QuorumBase};
+use folkmoot_base::rules::route::Stage;
+use folkmoot_base::rules::weight::{Basis, Curve};
+use folkmoot_base::rules::{Side, Weighting};
+use folkmoot_base::units::Weight;
+
+/// The weights of one stage, as a sentence says them.
+pub struct WeightWords {
+    /// What is counted; `None` where heads say it all.
+    unit: Option<&'static str>,
+    /// What all have together.
+    all: Weight,
+    /// Units in a vote.
+    per_vote: f64,
+    /// Whether the sentence has said so.
+    said: bool,
+}
+
+impl WeightWords {
+    /// The weights of a stage that has ended.
+    pub fn of(scenario: &Scenario, stage: &Stage, tally: &Tally) -> WeightWords {
+        let sides = [tally.count.yes, tally.count.no, tally.count.abstain, tally.standing, tally.electorate];
+        let unit = (stage.mechanism.counts_weight() && !sides.into_iter().all(is_one_each)).then(|| unit(scenario, stage));
+        WeightWords { unit, all: tally.electorate.weight, per_vote: scenario.per_vote(stage), said: false }
+    }
+
+    /// What a side weighs, to follow its heads. The first that is told says of how much in all.
+    pub fn behind(&mut self, side: Side) -> String {
+        let Some(unit) = self.unit.filter(|_| side.seats > 0) else { return String::new() };
+        let own = words::weight(side.weight, self.per_vote);
+        match std::mem::replace(&mut self.said, true) {
+            true => format!(" with {own}"),
+            false => format!(" with {own} of {} {unit}", words::weight(self.all, self.per_vote)),
+        }
+    }
+
+    /// What there was and what it takes: `four of seven ballots, six needed`.
+    pub fn lacking(&self, gap: &Gap, tally: &Tally) -> String {
+        let Gap { counted, among, had, whole, needed, is_more } = *gap;
+        let which = match (among, counted) {
+            (Some(QuorumBase::YesAndNo), _) if whole.seats == 0 => return "nobody took a side".to_owned(),
+            _ if whole.seats == 0 => return "nobody voted".to_owned(),
+            (Some(QuorumBase::YesAndNo), _) if tally.count.abstain.seats > 0 => " for or against",
+            (Some(_), _) => "",
+            (None, QuorumBase::Cast) => " took part",
+            (None, QuorumBase::Yes) => " in favour",
+            (None, QuorumBase::YesAndAbstain) => " in favour or abstaining",
+            (None, QuorumBase::YesAndNo) => " for or against",
+            (None, QuorumBase::No) => " against",
+        };
+        if let Some(unit) = self.unit.filter(|_| !is_one_each(had) || !is_one_each(whole)) {
+            let told = |weight| words::weight(weight, self.per_vote);
+            let in_full = |weight: Weight| format!("{}", (weight.0 as f64 / self.per_vote * 1e6).round() / 1e6);
+            let (more, alike) = (if is_more { "more than " } else { "" }, told(had.weight) == told(needed));
+            let [had, needed] = [had.weight, needed].map(|weight| if alike && !is_more { in_full(weight) } else { told(weight) });
+            return format!("{had} of {} {unit}{which}, {more}{needed} needed", told(whole.weight));
+        }
+        let votes = if is_more { needed.0 / Weight::ONE.0 + 1 } else { needed.0.div_ceil(Weight::ONE.0) };
+        let [had, all, needed] = [had.seats, whole.seats, u32::try_from(votes).unwrap_or(u32::MAX)].map(|n| heads(tally, n));
+        match among {
+            None => format!("{had} of {all}{which}, {needed} needed"),
+            Some(_) => {
+                let (had, s) = (if had == "nobody" { "none" } else { had.as_str() }, if whole.seats == 1 { "" } else { "s" });
+                format!("{had} of {all} ballot{s}{which}, {needed} needed")
+            }
+        }
+    }
+
+    /// Whether any have been told.
+    pub fn are_said(&self) -> bool {
+        self.said
+    }
+}
+
+/// Whether heads say what a side weighs.
+fn is_one_each(side: Side) -> bool {
+    side.weight.0 == u64::from(side.seats) * Weight::ONE.0
+}
+
+/// What is counted. What a curve, a cap or a federation has made of it is votes.
+fn unit(scenario: &Scenario, stage: &Stage) -> &'static str {
+    match stage.mechanism.weighting() {
+        Weighting { basis, curve: Curve::Linear, cap: None } if !scenario.is_federated(stage) => match basis {
+            Basis::Contribution => "pledged",
+            Basis::Tokens => "tokens",
+            Basis::Reputation => "points of reputation",
+            Basis::PerSeat | Basis::Mixed(_) => "votes",
+        },
+        _ => "votes",
+    }
+}

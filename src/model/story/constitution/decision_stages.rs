@@ -1,0 +1,202 @@
+//! Describes a kind of decision: who may propose, and a paragraph per stage (called a step).
+
+use super::{Chapter, TextRenderer, units};
+use crate::scenario::Pays;
+use crate::story::rule_summary::so_many;
+use crate::story::words::{decisions, ground, joined, list, times};
+use folkmoot_base::rules::route::{Decider, Ending, Judge, Next, Stage};
+use folkmoot_base::rules::{Article, Asks};
+use folkmoot_base::text::count;
+use folkmoot_base::text::{Prose, counted, is_plural};
+use folkmoot_base::units::{BodyId, KindId, Money, Weight};
+
+impl TextRenderer<'_> {
+    /// What holds for every kind of decision.
+    pub(super) fn procedure(&self) -> Chapter {
+        let stages = || self.scenario.kinds.iter().flat_map(|kind| &kind.route);
+        let steps = Prose::of("a proposal takes the steps that apply to it in order, and is accepted once it passes them all")
+            .and("unless a step says otherwise, each member has one vote, and a proposal that does not pass ends there")
+            .and("what is accepted is paid from the uncommitted money, which is all that is not yet spent or promised");
+        let objects = stages().any(|stage| matches!(stage.mechanism.asks(), Asks::Objection | Asks::Consent));
+        let judges = Prose::of("where objections are judged, neither the proposer nor an objector is a judge")
+            .and("an objection stands unless more judges dismiss it than uphold it")
+            .and("the step waits for rulings that could change its result");
+        let objections = Prose::default()
+            .and_if(objects, "an objection must give a reason, and private interest does not count as one")
+            .then(stages().any(|stage| stage.judge != Judge::Nobody).then_some(judges));
+        Chapter::of("All decisions", [("steps", steps), ("objections", objections)])
+    }
+
+    pub(super) fn decisions(&self, id: KindId) -> Chapter {
+        let kind = &self.scenario.kinds[id.idx()];
+        let steps = kind.route.iter().enumerate().map(|(at, stage)| (stage.name.as_str(), self.step(id, at)));
+        let title = decisions(&self.scenario.called(&kind.name));
+        Chapter { kind: Some(kind.name.clone()), preamble: self.admission(id), ..Chapter::of(&title, steps) }
+    }
+
+    fn admission(&self, id: KindId) -> Prose {
+        let kind = &self.scenario.kinds[id.idx()];
+        let rule = &kind.admission;
+        let bodies: Vec<String> = rule.brought_by.iter().map(|body| self.the(*body)).collect();
+        let who = if bodies.is_empty() {
+            "any member of a body".to_owned()
+        } else {
+            format!("only members of {}", joined(&bodies, "or"))
+        };
+        let sources = || self.scenario.sources.iter().filter(|source| source.kind == id);
+        let open = |most| format!("a member may have {} open at a time; further ones wait", counted(most, "proposal"));
+        let pause = |pause| format!("after a proposal has failed, its proposer's next one waits {}", self.time(pause));
+        let holding =
+            |held| format!("a proposal needs {} behind it when it is made and when it is carried out", self.tokens(held));
+        let expels = |body| {
+            format!("a proposal may expel {}, who then leaves with a proportional share of uncommitted money", self.any_of(body))
+        };
+        Prose::of(format!("{who} may make a proposal"))
+            .and_if(!kind.moves_money, "a proposal may not ask for money")
+            .and_if(sources().any(|source| source.pays == Pays::Budgets), "it may divide money among the budgets of the teams")
+            .and_any(sources().filter_map(|source| source.expels).map(expels))
+            .and_any(rule.open_at_most.map(open))
+            .and_any(rule.again_after.map(pause))
+            .and_any(rule.holding.map(holding))
+            .and_if(rule.bars_thieves, "a member caught stealing may make no more proposals, and any open ones are void")
+            .and_if(kind.route.is_empty(), "every proposal is accepted as it is made")
+    }
+
+    fn step(&self, kind: KindId, at: usize) -> Prose {
+        let route = &self.scenario.kinds[kind.idx()].route;
+        let (stage, rule) = (&route[at], &route[at].mechanism);
+        let (who, seats) = self.deciders(stage);
+        let article = Article {
+            what: &self.subject(route, at),
+            who: &who,
+            meeting: if stage.at_meeting { " at a meeting" } else { "" },
+            on: "",
+            is_own_cell: stage.decider == Decider::OwnCell,
+            is_final: stage.on_block == Next::Reject,
+            seats,
+            time: &|length| self.time(length),
+            money: &|amount| self.money(amount),
+            votes: &|weight: Weight| units(weight.0 as f64 / self.scenario.per_vote(stage), "vote"),
+        };
+        let passes = if rule.asks() == Asks::Nothing { "it has waited that long" } else { "it passes" };
+        let queue = |most| format!("this step takes {} at a time; the others wait in order", counted(most, "proposal"));
+        let pace = |period| format!("one proposal enters this step every {}; the others wait in order", self.time(period));
+        rule.provisions(&article)
+            .then(rule.counts_weight().then(|| rule.weighting().provisions()))
+            .and_if(stage.recuses_proposer, "its proposer has no say")
+            .then(self.objections(kind, stage))
+            .and_any(stage.lapses_after.map(|limit| format!("a proposal that is still open after {} lapses", self.time(limit))))
+            .then(self.sequel(Ending::Pass, passes, stage.on_pass))
+            .then(self.sequel(Ending::Block, rule.outcome(Ending::Block), stage.on_block))
+            .then(self.sequel(Ending::Lapse, "it lapses", stage.on_lapse))
+            .and_any(stage.at_a_time.map(queue))
+            .and_any(stage.one_per.map(pace))
+    }
+
+    /// `a proposal above €10 000 then`.
+    fn subject(&self, route: &[Stage], at: usize) -> String {
+        let guard = route[at].guard;
+        let least = Money(guard.cost_above.map_or(0, |above| above.0.saturating_add(1)));
+        let follows = route[..at].iter().any(|before| before.guard.holds(least));
+        let refers = |from: &Stage| {
+            [from.on_pass, from.on_block, from.on_lapse].iter().any(|next| matches!(next, Next::Escalate(to) if to.idx() == at))
+        };
+        let from: Vec<String> =
+            (1_usize..).zip(route).filter(|(_, from)| refers(from)).map(|(step, _)| step.to_string()).collect();
+        match (self.costs(guard.cost_above, guard.cost_at_most), follows) {
+            _ if guard.only_escalated && from.is_empty() => "a proposal referred here".to_owned(),
+            _ if guard.only_escalated => format!("a proposal referred from step {}", joined(&from, "or")),
+            (None, false) => "every proposal".to_owned(),
+            (None, true) => "every proposal then".to_owned(),
+            (Some(costs), false) => format!("a proposal {costs}"),
+            (Some(costs), true) => format!("a proposal {costs} then"),
+        }
+    }
+
+    /// `above €2 000 and up to €10 000`; `None` for any cost.
+    pub(super) fn costs(&self, above: Option<Money>, at_most: Option<Money>) -> Option<String> {
+        match (above, at_most) {
+            (Some(Money(0)), None) => return Some("for money".to_owned()),
+            (None, Some(Money(0))) => return Some("without a cost".to_owned()),
+            _ => {}
+        }
+        let limits = [("above", above), ("up to", at_most)].into_iter();
+        limits
+            .filter_map(|(word, limit)| Some(format!("{word} {}", self.money(limit?))))
+            .reduce(|low, high| format!("{low} and {high}"))
+    }
+
+    /// Who decides, and how many they are; 0 where that depends on who asks.
+    fn deciders(&self, stage: &Stage) -> (String, u32) {
+        let Decider::Body(id) = stage.decider else { return ("the proposer's own team".to_owned(), 0) };
+        let body = &self.scenario.bodies[id.idx()];
+        let (name, seats) = (self.name(id), body.seats(&self.scenario.groups));
+        let (n, s) = if seats == 1 { (String::new(), "") } else { (count(seats) + " ", "s") };
+        let who = match (body.drawn, &body.elected) {
+            (Some(_), _) => format!("the {n}member{s} drawn from the {name}"),
+            (None, Some(_)) => format!("the {n}elected member{s} of the {name}"),
+            (None, None) if seats == 1 && body.groups.len() == 1 => so_many(&self.scenario.people(body.groups[0].idx()), 1),
+            (None, None) if seats == 1 || is_plural(&name) || name.contains("member") => so_many(&name, seats),
+            (None, None) => format!("the {n}members of the {name}"),
+        };
+        (who, seats)
+    }
+
+    /// Which objections count, and who says so.
+    fn objections(&self, kind: KindId, stage: &Stage) -> Prose {
+        let rule = &stage.mechanism;
+        let grounds = rule.grounds().map(|grounds| {
+            let grounds: Vec<String> = grounds.iter().map(|one| ground(*one).to_owned()).collect();
+            match grounds.is_empty() {
+                true => "no ground for an objection is admitted".to_owned(),
+                false => format!("an objection counts only on the ground that the proposal is {}", joined(&grounds, "or")),
+            }
+        });
+        let tests: Vec<String> = rule.tests().iter().map(|test| format!("that {}", test.provision())).collect();
+        let judges = match stage.judge {
+            Judge::Nobody => None,
+            Judge::OtherMembers => Some("the members who did not object".to_owned()),
+            Judge::Body(body) => Some(self.the(body)),
+        };
+        let meets = |own: &BodyId| stage.judges(*own).is_some_and(|body| self.scenario.bodies[body.idx()].meets.is_some());
+        let (proposers, takes) = (self.proposers(kind), self.time(stage.judging.unwrap_or(self.scenario.judging)));
+        let when = match stage.judging {
+            None if proposers.iter().all(meets) => "first thing at their next meeting".to_owned(),
+            None if proposers.iter().any(meets) => format!("at their next meeting or, if they hold none, after {takes}"),
+            None | Some(_) => format!("after {takes}"),
+        };
+        let bond = format!("an objector deposits {}, and loses it if judges dismiss the objection", self.money(rule.bond()));
+        Prose::default()
+            .and_any(grounds)
+            .and_if(!tests.is_empty(), format!("unless money is being diverted, an objection must show {}", list(&tests)))
+            .and_any(judges.map(|judges| format!("each objection is judged by {judges}, {when}")))
+            .and_if(rule.bond() > Money(0), bond)
+    }
+
+    /// The bodies from which such proposals come; where none does, those from which they may.
+    pub(super) fn proposers(&self, kind: KindId) -> Vec<BodyId> {
+        let all = (0..self.scenario.bodies.len()).map(BodyId::at);
+        let asks = |body: &BodyId| self.scenario.sources.iter().any(|source| (source.kind, source.body) == (kind, *body));
+        let may = |body: &BodyId| self.scenario.kinds[kind.idx()].admission.is_open_to(*body);
+        if all.clone().any(|body| asks(&body)) { all.filter(asks).collect() } else { all.filter(may).collect() }
+    }
+
+    /// Where an ending leads, unless that is as for all decisions.
+    fn sequel(&self, ending: Ending, case: &str, next: Next) -> Option<Prose> {
+        // After sentences on objections and votes, `it` would be one of those.
+        let case = case.strip_prefix("it ").map_or_else(|| case.to_owned(), |rest| format!("the proposal {rest}"));
+        let then = |what: &str| Prose::of(format!("if {case}, {what}"));
+        match next {
+            Next::Continue => (ending != Ending::Pass).then(|| then("it continues anyway")),
+            Next::Reject => (ending == Ending::Pass).then(|| then("it goes no further and is rejected")),
+            Next::Escalate(to) => Some(then(&format!("it is referred to step {}", to.idx() + 1))),
+            Next::Revise { at_most, takes, last } => {
+                let first = self.time(if at_most == 1 { last } else { takes });
+                let often = if at_most == 2 { "twice".to_owned() } else { times(at_most.into()) };
+                let again = then(&format!("its proposer revises it and brings it back to this step after {first}"))
+                    .and_if(at_most > 1 && last != takes, format!("the last revision takes {}", self.time(last)));
+                Some(again.and(format!("if it has been revised {often} already, it is withdrawn instead")))
+            }
+        }
+    }
+}

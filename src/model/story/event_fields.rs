@@ -1,0 +1,150 @@
+//! Machine-readable events: a name and named fields. Keys are only ever added.
+
+use super::event_grouping;
+use super::names::Names;
+use super::words;
+use crate::event::{Event, Outcome};
+use crate::world::{Closing, World};
+use folkmoot_base::rules::choice::{Mark, WHOLE};
+use folkmoot_base::units::{Money, ProposalId, Tick};
+use serde_json::{Map, Value, json};
+
+/// One object: `day`, `tick`, `event`; `proposal` and `party` where there are any; then what the event has besides.
+pub fn facts(names: &Names, world: &World, now: Tick, event: &Event) -> Value {
+    let clock = names.scenario.clock;
+    let mut object = Map::new();
+    let mut put = |key: &str, value: Value| {
+        object.insert(key.to_owned(), value);
+    };
+    put("tick", json!(now.0));
+    put("day", json!(clock.days(now.since(Tick(0)))));
+    put("event", json!(name(event)));
+    if let Some(proposal) = event_grouping::proposal(event) {
+        put("proposal", json!(names.proposal(world, proposal)));
+    }
+    if let Some(party) = event_grouping::party(event) {
+        put("party", json!(names.party(party)));
+    }
+    for (key, value) in besides(names, world, event) {
+        put(key, value);
+    }
+    Value::Object(object)
+}
+
+/// The name of an event, as metrics and columns are written.
+pub fn name(event: &Event) -> String {
+    json!(event).as_object().and_then(|event| event.keys().next().cloned()).expect("every event has parts")
+}
+
+fn besides(names: &Names, world: &World, event: &Event) -> Vec<(&'static str, Value)> {
+    let scenario = names.scenario;
+    let money = |amount: Money| json!(amount.major());
+    match *event {
+        Event::KeptBack(source) => vec![("source", json!(scenario.sources[source.idx()].name))],
+        Event::Submitted(p) => submitted(names, world, p),
+        Event::StageOpened(p, stage) => {
+            let stage = names.stage(world, p, stage);
+            vec![("stage", json!(stage.name)), ("body", json!(names.decider(world, p, stage).map(|body| &body.name)))]
+        }
+        Event::Met(body, present, quorate) => {
+            vec![("body", json!(names.body(body))), ("present", json!(present)), ("quorate", json!(quorate))]
+        }
+        Event::Tabled(body, _, n) => vec![("body", json!(names.body(body))), ("with_a_say", json!(n))],
+        Event::Voted(_, _, choice) => vec![("choice", json!(choice))],
+        Event::Marked(_, _, mark) => vec![mark_fact(mark)],
+        Event::Objected(_, _, ground) => vec![("ground", json!(ground))],
+        Event::Judged(_, _, upheld, judges) => vec![("upheld", json!(upheld)), ("judges", json!(judges))],
+        Event::StageEnded(p, stage, ending) => {
+            let told = vec![("stage", json!(names.stage(world, p, stage).name)), ("ending", json!(ending))];
+            let closing = world.closings().iter().find(|closing| (closing.proposal, closing.stage) == (p, stage));
+            let per_vote = scenario.per_vote(names.stage(world, p, stage));
+            told.into_iter().chain(closing.into_iter().flat_map(|closing| votes(closing, per_vote))).collect()
+        }
+        Event::Escalated(p, stage) => vec![("stage", json!(names.stage(world, p, stage).name))],
+        Event::Decided(_, outcome) => vec![("outcome", json!(outcome_word(outcome)))],
+        Event::Completed(_, cell) => vec![("cell", json!(scenario.cells[cell.idx()].name))],
+        Event::Diverted(_, amount)
+        | Event::Bought(amount)
+        | Event::Borrowed(amount)
+        | Event::Sold(amount)
+        | Event::Recruited(_, amount)
+        | Event::Bribed(_, _, amount)
+        | Event::Staked(_, _, amount)
+        | Event::PaidBack(_, _, amount) => {
+            vec![("money", money(amount))]
+        }
+        Event::GroupDecisive(group, _) => vec![("group", json!(names.group(group)))],
+        Event::GaveNotice(_, reason) => vec![("reason", json!(reason))],
+        Event::Left(_, reason, amount) => vec![("reason", json!(reason)), ("money", money(amount))],
+        Event::Captured(means) => vec![("means", json!(means)), ("because", json!(words::means(means)))],
+        Event::TookPart(_, part, entitled) => vec![("seats", json!(part)), ("entitled", json!(entitled))],
+        Event::Elected(_, body) | Event::Recalled(body) => vec![("body", json!(names.body(body)))],
+        Event::Locked(source, stage) | Event::Unlocked(source, stage) => {
+            let kind = &scenario.kinds[scenario.sources[source.idx()].kind.idx()];
+            vec![("kind", json!(kind.name)), ("stage", json!(kind.route[stage.idx()].name))]
+        }
+        Event::Protest(state) => vec![("state", json!(words::protest(state)))],
+        Event::Read(..)
+        | Event::Revised(_)
+        | Event::Discovered(_)
+        | Event::Decisive(..)
+        | Event::AdversaryDecisive(_)
+        | Event::TookBack(_)
+        | Event::Skipped(_)
+        | Event::CouldTurn(..)
+        | Event::Drawn(..)
+        | Event::Warned(..)
+        | Event::Confessed(_)
+        | Event::Voided(_)
+        | Event::Chose(_) => Vec::new(),
+    }
+}
+
+fn submitted(names: &Names, world: &World, proposal: ProposalId) -> Vec<(&'static str, Value)> {
+    let (table, at, source) = (world.proposals(), proposal.idx(), names.source(world, proposal));
+    vec![
+        ("source", json!(source.name)),
+        ("kind", json!(names.scenario.kinds[source.kind.idx()].name)),
+        ("proposer", json!(names.party(table.proposer()[at]))),
+        ("cost", json!(table.cost()[at].major())),
+        ("worth", json!(table.worth()[at])),
+        ("risk", json!(table.risk()[at])),
+        ("adversary", json!(table.adversary()[at])),
+        ("would_divert", json!(table.diverted()[at].major())),
+    ]
+}
+
+/// What stood behind each side when a stage ended; nothing where nobody was asked.
+fn votes(closing: &Closing, per_vote: f64) -> Vec<(&'static str, Value)> {
+    let Closing { count, objections, electorate, .. } = closing;
+    let sides = [
+        ("votes_for", count.yes),
+        ("votes_against", count.no),
+        ("votes_abstaining", count.abstain),
+        ("votes_objecting", *objections),
+        ("votes_in_all", *electorate),
+    ];
+    let asked = if electorate.seats > 0 { &sides[..] } else { &[] };
+    asked.iter().map(|(key, side)| (*key, json!(side.weight.0 as f64 / per_vote))).collect()
+}
+
+fn mark_fact(mark: Mark) -> (&'static str, Value) {
+    let key = match mark {
+        Mark::PassedOver | Mark::Named => "named",
+        Mark::Place(_) => "place",
+        Mark::Points(_) => "points",
+        Mark::Part(thousandths) => return ("part", json!(f64::from(thousandths) / f64::from(WHOLE))),
+    };
+    (key, json!(mark.number()))
+}
+
+/// The word for how a proposal left its route.
+pub fn outcome_word(outcome: Outcome) -> &'static str {
+    match outcome {
+        Outcome::Executed => "executed",
+        Outcome::Unfunded => "unfunded",
+        Outcome::Rejected => "rejected",
+        Outcome::Lapsed => "lapsed",
+        Outcome::Withdrawn => "withdrawn",
+    }
+}

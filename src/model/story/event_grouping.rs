@@ -1,0 +1,147 @@
+//! Groups a day's events by proposal, and merges the same action by several members.
+//!
+//! ```text
+//!   Read(a, p) Read(b, p) Objected(a, p) Read(c, q)   ->   p: [Read by a, b] [Objected a]   q: [Read by c]
+//! ```
+//!
+//! Nothing is gathered across the opening or the end of a stage, so that a strand is told in the order in which it happened.
+
+use super::stage_tally::{Tallies, Tally};
+use crate::event::Event;
+use crate::world::Closing;
+use folkmoot_base::units::{PartyId, ProposalId, Tick};
+use std::collections::BTreeMap;
+
+/// Something that happened, and who did the same.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Moment {
+    /// The first of the like events.
+    pub event: Event,
+    /// Who they are about, in order; empty for events that are about no party.
+    pub parties: Vec<PartyId>,
+    /// How many there were.
+    pub times: u32,
+    /// What had happened in the stage by then; empty for events that are about no proposal.
+    pub tally: Tally,
+}
+
+/// What happened to one proposal in a day, or to the organisation.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Strand {
+    /// The proposal; `None` for what is about none.
+    pub about: Option<ProposalId>,
+    /// In order.
+    pub moments: Vec<Moment>,
+}
+
+/// The strands of a day, in the order in which they begin. The tallies take in the events, and what stages came to that ended.
+pub fn strands(now: Tick, events: &[Event], closings: &[Closing], tallies: &mut Tallies) -> Vec<Strand> {
+    let mut strands: Vec<Strand> = Vec::new();
+    let mut places = BTreeMap::new();
+    for event in events {
+        tallies.see(now, event, closings);
+        let about = proposal(event);
+        let at = *places.entry(about).or_insert_with(|| {
+            strands.push(Strand { about, moments: Vec::new() });
+            strands.len() - 1
+        });
+        let tally = about.map(|proposal| tallies.of(proposal).clone());
+        gather(&mut strands[at].moments, event, tally.unwrap_or_default());
+    }
+    strands
+}
+
+/// Puts an event with the like ones since a stage last opened or ended.
+fn gather(moments: &mut Vec<Moment>, event: &Event, tally: Tally) {
+    let recent = moments.iter_mut().rev().take_while(|moment| alike(event, event) && !is_turn(&moment.event));
+    let like = { recent }.find(|moment| alike(&moment.event, event));
+    if let Some(moment) = like {
+        moment.parties.extend(party(event));
+        moment.times += 1;
+    } else {
+        moments.push(Moment { event: *event, parties: party(event).into_iter().collect(), times: 1, tally });
+    }
+}
+
+/// Whether a stage opens or ends.
+fn is_turn(event: &Event) -> bool {
+    matches!(event, Event::StageOpened(..) | Event::StageEnded(..))
+}
+
+/// Whether two events differ only in who they are about.
+fn alike(a: &Event, b: &Event) -> bool {
+    match (a, b) {
+        (Event::KeptBack(a), Event::KeptBack(b)) => a == b,
+        (Event::Read(_, a), Event::Read(_, b)) | (Event::Decisive(_, a), Event::Decisive(_, b)) => a == b,
+        (Event::CouldTurn(_, a), Event::CouldTurn(_, b)) | (Event::Drawn(_, a), Event::Drawn(_, b)) => a == b,
+        (Event::Elected(_, a), Event::Elected(_, b)) => a == b,
+        (Event::Warned(_, a), Event::Warned(_, b)) => a == b,
+        (Event::Voted(_, a, one), Event::Voted(_, b, other)) => (a, one) == (b, other),
+        (Event::Marked(_, a, one), Event::Marked(_, b, other)) => (a, one) == (b, other),
+        (Event::Objected(_, a, one), Event::Objected(_, b, other)) => (a, one) == (b, other),
+        (Event::Judged(_, a, one, n), Event::Judged(_, b, other, m)) => (a, one, n) == (b, other, m),
+        (Event::GroupDecisive(_, a), Event::GroupDecisive(_, b)) => a == b,
+        (Event::GaveNotice(_, one), Event::GaveNotice(_, other)) => one == other,
+        (Event::TookBack(_), Event::TookBack(_)) | (Event::Skipped(_), Event::Skipped(_)) => true,
+        _ => false,
+    }
+}
+
+/// The proposal that an event is about.
+pub fn proposal(event: &Event) -> Option<ProposalId> {
+    about(event).1
+}
+
+/// The party that does something, or to whom it is done.
+pub fn party(event: &Event) -> Option<PartyId> {
+    about(event).0
+}
+
+fn about(event: &Event) -> (Option<PartyId>, Option<ProposalId>) {
+    match *event {
+        Event::Read(party, p)
+        | Event::Voted(party, p, _)
+        | Event::Marked(party, p, _)
+        | Event::Objected(party, p, _)
+        | Event::Judged(party, p, _, _)
+        | Event::Decisive(party, p)
+        | Event::CouldTurn(party, p)
+        | Event::Drawn(party, p)
+        | Event::Warned(party, p)
+        | Event::Bribed(party, p, _)
+        | Event::Staked(party, p, _)
+        | Event::PaidBack(party, p, _) => (Some(party), Some(p)),
+        Event::GaveNotice(party, _)
+        | Event::TookBack(party)
+        | Event::Left(party, _, _)
+        | Event::Skipped(party)
+        | Event::Chose(party)
+        | Event::Recruited(party, _)
+        | Event::Confessed(party)
+        | Event::Elected(party, _) => (Some(party), None),
+        Event::Submitted(p)
+        | Event::StageOpened(p, _)
+        | Event::Tabled(_, p, _)
+        | Event::StageEnded(p, _, _)
+        | Event::Escalated(p, _)
+        | Event::Revised(p)
+        | Event::Voided(p)
+        | Event::Decided(p, _)
+        | Event::Completed(p, _)
+        | Event::Diverted(p, _)
+        | Event::Discovered(p)
+        | Event::GroupDecisive(_, p)
+        | Event::AdversaryDecisive(p)
+        | Event::TookPart(p, _, _) => (None, Some(p)),
+        Event::KeptBack(_)
+        | Event::Met(..)
+        | Event::Bought(_)
+        | Event::Borrowed(_)
+        | Event::Sold(_)
+        | Event::Captured(_)
+        | Event::Recalled(_)
+        | Event::Locked(..)
+        | Event::Unlocked(..)
+        | Event::Protest(_) => (None, None),
+    }
+}

@@ -1,0 +1,230 @@
+//! One sentence for everything that can happen, without its full stop. `it` is the proposal that the sentence is about.
+//!
+//! # Why
+//! There is no arm for "anything else": whoever adds an event is told by the compiler that it needs a sentence.
+
+use super::event_grouping::Moment;
+use super::names::Names;
+use super::stage_outcome;
+use super::stage_tally::Tally;
+use super::words::{self, after, count, counted, few};
+use crate::event::{Ballot, Event, Outcome};
+use crate::scenario::Pays;
+use crate::world::World;
+use folkmoot_base::rules::{Asks, Stage};
+use folkmoot_base::units::{GroupId, Money, PartyId, ProposalId, SourceId, StageId, Tick};
+
+/// What a sentence is made of besides the event.
+#[derive(Clone, Copy)]
+pub struct Scene<'a> {
+    /// Who is called what.
+    pub names: &'a Names<'a>,
+    /// The columns after the tick.
+    pub world: &'a World<'a>,
+    /// The tick that is told.
+    pub now: Tick,
+}
+
+impl Scene<'_> {
+    /// A sentence about what happened.
+    pub fn sentence(&self, moment: &Moment) -> String {
+        let who = few(&self.names.parties(&moment.parties), "member");
+        // A verb in the present tense has an `s` for one and none for many.
+        let (s, are) = if moment.parties.len() == 1 { ("s", "is") } else { ("", "are") };
+        let money = |amount| self.names.money(amount);
+        match moment.event {
+            Event::KeptBack(source) => self.kept_back(source, moment.times),
+            Event::Submitted(p) => self.submitted(p),
+            Event::StageOpened(p, stage) => {
+                let stage = self.names.stage(self.world, p, stage);
+                let body = self.names.decider(self.world, p, stage).map(|body| body.name.as_str());
+                format!("{} opens: {}", stage.name, stage_outcome::announced(stage, body, self.now, self.names.scenario.clock))
+            }
+            Event::Read(..) => format!("{who} read{s} it"),
+            Event::Met(body, present, quorate) => {
+                let body = self.names.body(body);
+                let what = if quorate { "" } else { ": too few for the quorum" };
+                format!("{body} meets, {} present{what}", words::people(present))
+            }
+            Event::Tabled(body, _, n) => {
+                let have = if n == 1 { "has" } else { "have" };
+                format!("{} considers it, {} present {have} a say", self.names.body(body), count(n))
+            }
+            Event::Voted(_, p, choice) => format!("{who} {}", self.ballot(p, moment.tally.stage, choice, s)),
+            Event::Marked(_, _, mark) => format!("{who} {}", words::mark(mark, s)),
+            Event::Objected(_, _, ground) => format!("{who} object{s} ({})", words::ground(ground)),
+            Event::Judged(_, p, upheld, judges) => {
+                judged(&who, moment.parties.len(), upheld, (judges, self.why_struck(p, &moment.tally)))
+            }
+            Event::StageEnded(p, stage, how) => {
+                let (scenario, stage) = (self.names.scenario, self.names.stage(self.world, p, stage));
+                stage_outcome::told(scenario, stage, &moment.tally, how, self.now) + &self.turned(p, stage, &moment.tally)
+            }
+            Event::Escalated(p, stage) => format!("it is escalated to {}", self.names.stage(self.world, p, stage).name),
+            Event::Revised(_) => "it goes back to its proposer, who concedes half".to_owned(),
+            Event::Decided(p, outcome) => self.decided(p, outcome),
+            Event::Completed(p, cell) => {
+                let cell = &self.names.scenario.cells[cell.idx()].name;
+                format!("cell {cell} delivers it {}", self.age(p))
+            }
+            Event::Diverted(_, amount) => format!("{} of its money is diverted, unnoticed so far", money(amount)),
+            Event::Discovered(_) => "the diversion of its money is discovered".to_owned(),
+            Event::Decisive(..) => format!("{who} {are} decisive"),
+            Event::CouldTurn(..) => format!("{who} could have changed the outcome"),
+            Event::GroupDecisive(group, _) => format!("without {} the outcome would have been different", self.group(group)),
+            Event::AdversaryDecisive(_) => "the adversary's insiders are decisive".to_owned(),
+            Event::GaveNotice(_, reason) => format!("{who} give{s} notice: {}", words::reason(reason)),
+            Event::TookBack(_) => format!("{who} withdraw{s} the notice"),
+            Event::Left(_, reason, Money(0)) => format!("{who} leave{s}: {}", words::reason(reason)),
+            Event::Left(_, reason, amount) => format!("{who} leave{s} with {}: {}", money(amount), words::reason(reason)),
+            Event::Skipped(_) => format!("{who} withhold{s} a payment that is due"),
+            Event::Chose(_) => format!("{who} fill{s} in a ballot"),
+            Event::Bought(amount) => format!("the adversary buys votes for {}", money(amount)),
+            Event::Borrowed(fee) => format!("the adversary borrows votes for a fee of {}", money(fee)),
+            Event::Sold(amount) => format!("the adversary sells votes for {}", money(amount)),
+            Event::Recruited(_, price) => format!("the adversary recruits {who} for {}", money(price)),
+            Event::Confessed(_) => format!("{who} expose{s} the adversary"),
+            Event::Bribed(_, _, amount) => format!("{who} agree{s} to support it for {}", money(amount)),
+            Event::Voided(_) => "it is void: its proposer has lost the right to propose".to_owned(),
+            Event::Locked(source, stage) => self.locked(source, stage),
+            Event::Unlocked(source, stage) => format!("{} is no longer locked", self.stage_of(source, stage)),
+            Event::Captured(means) => format!("the organisation counts as captured: {}", words::means(means)),
+            Event::Drawn(..) => format!("{who} {are} drawn for it"),
+            Event::Elected(_, body) => format!("{who} {are} elected to {}", self.names.body(body)),
+            Event::Warned(..) => format!("{who} warn{s} others that its money would be diverted"),
+            Event::Protest(state) => format!("the protest: {}", words::protest(state)),
+            Event::Staked(_, _, amount) => format!("{who} stake{s} {}", money(amount)),
+            Event::PaidBack(_, _, amount) => format!("{who} {are} paid {} for what was staked", money(amount)),
+            Event::Recalled(body) => format!("the members of {} are recalled", self.names.body(body)),
+            Event::TookPart(_, part, entitled) => format!("{} of {} took part", words::people(part), count(entitled)),
+        }
+    }
+
+    fn locked(&self, source: SourceId, stage: StageId) -> String {
+        let seats = self.world.seats();
+        let left = counted(seats.row(seats.row_of(source, stage)).electorate.seats, "seat");
+        format!("{} is locked: with {left} left, nothing can pass even if all agree", self.stage_of(source, stage))
+    }
+
+    fn stage_of(&self, source: SourceId, stage: StageId) -> String {
+        let kind = &self.names.scenario.kinds[self.names.scenario.sources[source.idx()].kind.idx()];
+        format!("stage {} of {}", kind.route[stage.idx()].name, kind.name)
+    }
+
+    fn kept_back(&self, source: SourceId, ideas: u32) -> String {
+        let name = &self.names.scenario.sources[source.idx()].name;
+        format!("{} of {name} {} not submitted", counted(ideas, "idea"), if ideas == 1 { "is" } else { "are" })
+    }
+
+    fn submitted(&self, p: ProposalId) -> String {
+        let table = self.world.proposals();
+        let (source, at) = (self.names.source(self.world, p), p.idx());
+        let who = match source.pays {
+            Pays::Work(_) if !table.adversary()[at] => format!("cell {}", source.name),
+            _ => self.names.party(table.proposer()[at]),
+        };
+        let what = match source.pays {
+            Pays::Work(_) | Pays::AtOnce => format!("asks for {}", self.names.money(table.cost()[at])),
+            Pays::Budgets => format!("asks for budgets of {}", self.names.money(table.cost()[at])),
+            Pays::Nothing => "makes a proposal".to_owned(),
+        };
+        let name = self.names.proposal(self.world, p);
+        if table.adversary()[at] {
+            let hollow = match table.diverted()[at] {
+                Money(0) => "; it only uses up attention".to_owned(),
+                part => format!(", of which {} would be diverted", self.names.money(part)),
+            };
+            return format!("the adversary, through {who}, {what}{hollow} ({name}, {})", self.worth(p));
+        }
+        format!("{who} {what} ({name}, {})", self.worth(p))
+    }
+
+    /// What nobody inside knows: whether it serves the purpose.
+    pub fn worth(&self, p: ProposalId) -> String {
+        let worth = self.world.proposals().worth()[p.idx()];
+        let word = if worth < 0.0 { "harmful" } else { "good" };
+        format!("{word}: worth {worth:.2}")
+    }
+
+    fn ballot(&self, p: ProposalId, stage: Option<StageId>, choice: Ballot, s: &str) -> String {
+        let rule = stage.map(|stage| &self.names.stage(self.world, p, stage).mechanism);
+        match choice {
+            Ballot::Yes if rule.is_some_and(|rule| rule.asks() == Asks::Consent) => format!("consent{s}"),
+            Ballot::Yes => format!("vote{s} in favour"),
+            Ballot::No => format!("vote{s} against"),
+            Ballot::Veto => format!("vote{s} no with veto"),
+            Ballot::Abstain => format!("abstain{s}"),
+        }
+    }
+
+    /// Why an objection is struck that nobody was asked to judge.
+    fn why_struck(&self, p: ProposalId, tally: &Tally) -> &'static str {
+        let is_tested = |stage: StageId| !self.names.stage(self.world, p, stage).mechanism.tests().is_empty();
+        match tally.stage.is_some_and(is_tested) {
+            true => "it fails a test, or its ground does not count",
+            false => "it is not on the list of grounds",
+        }
+    }
+
+    /// Who turned a stage, where a part of the body did.
+    fn turned(&self, p: ProposalId, stage: &Stage, tally: &Tally) -> String {
+        let mut who = self.names.parties(&tally.decisive);
+        if who.len() > 4 {
+            who = vec![count(u32::try_from(who.len()).unwrap_or(u32::MAX)) + " members"];
+        }
+        // A group of whom one alone turned it says nothing new.
+        let group_of = |party: &PartyId| self.world.parties().group()[party.idx()];
+        let new = |group: &&GroupId| !tally.decisive.iter().any(|party| group_of(party) == **group);
+        // That nothing is decided without anybody goes without saying.
+        let is_part = self.names.decider(self.world, p, stage).is_some_and(|body| body.groups.len() > 1);
+        who.extend(tally.groups.iter().filter(|_| is_part).filter(new).map(|group| self.group(*group)));
+        if tally.adversary {
+            who.push("the adversary's insiders".to_owned());
+        }
+        if who.is_empty() {
+            return String::new();
+        }
+        format!("; without {} the outcome would have been different", words::joined(&who, "or"))
+    }
+
+    fn group(&self, group: GroupId) -> String {
+        format!("all of {}", self.names.group(group))
+    }
+
+    fn decided(&self, p: ProposalId, outcome: Outcome) -> String {
+        let after = self.age(p);
+        match outcome {
+            Outcome::Executed => match self.names.source(self.world, p).pays {
+                Pays::Work(_) => format!("it is accepted {after} and waits for its cell"),
+                Pays::Budgets => format!("it is accepted {after} and fills the cells' budgets"),
+                Pays::AtOnce | Pays::Nothing => format!("it is carried out {after}"),
+            },
+            Outcome::Unfunded => format!("it is accepted {after}, but there is no money for it"),
+            Outcome::Rejected => format!("it is rejected {after}"),
+            Outcome::Lapsed => format!("it lapses {after}"),
+            Outcome::Withdrawn => format!("its proposer withdraws it {after}"),
+        }
+    }
+
+    /// Time since it was submitted.
+    fn age(&self, p: ProposalId) -> String {
+        let submitted = self.world.proposals().submitted()[p.idx()];
+        after(self.names.scenario.clock, self.now.since(submitted))
+    }
+}
+
+/// What became of objections.
+fn judged(who: &str, objections: usize, upheld: bool, (judges, struck): (u32, &str)) -> String {
+    let fate = match (upheld, objections == 1) {
+        (true, true) => format!("the objection of {who} is upheld"),
+        (true, false) => format!("the objections of {who} are upheld"),
+        (false, true) => format!("the objection of {who} is dismissed"),
+        (false, false) => format!("the objections of {who} are dismissed"),
+    };
+    let by = match (judges, upheld) {
+        (0, true) => String::new(),
+        (0, false) => format!(": {struck}"),
+        (n, _) => format!(" by {}", counted(n, "judge")),
+    };
+    fate + &by
+}

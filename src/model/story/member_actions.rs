@@ -1,0 +1,113 @@
+//! Narrates one member's actions, by day and in total.
+
+use super::event_sentences::Scene;
+use super::words::{self, counted};
+use crate::event::{Ballot, Event};
+use folkmoot_base::units::{Money, PartyId, ProposalId};
+
+/// What a party did in a run.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Deeds {
+    read: u32,
+    ballots: u32,
+    against: u32,
+    objections: u32,
+    struck: u32,
+    turned: u32,
+    took_along: Money,
+}
+
+impl Deeds {
+    /// Takes in the events of a tick.
+    pub fn take_in(&mut self, party: PartyId, events: &[Event]) {
+        for event in events.iter().filter(|event| super::event_grouping::party(event) == Some(party)) {
+            match *event {
+                Event::Read(..) => self.read += 1,
+                Event::Voted(_, _, choice) => {
+                    self.ballots += 1;
+                    self.against += u32::from(matches!(choice, Ballot::No | Ballot::Veto));
+                }
+                Event::Chose(_) => self.ballots += 1,
+                Event::Objected(..) => self.objections += 1,
+                Event::Judged(_, _, upheld, _) => self.struck += u32::from(!upheld),
+                Event::Decisive(..) => self.turned += 1,
+                Event::Left(_, _, amount) => self.took_along += amount,
+                _ => {}
+            }
+        }
+    }
+
+    /// What they come to, in sentences.
+    pub fn in_all(&self, scene: &Scene, party: PartyId) -> Vec<String> {
+        let parties = scene.world.parties();
+        let Deeds { read, ballots, against, objections, struck, turned, took_along } = *self;
+        let name = scene.names.party(party);
+        let struck = if struck > 0 { format!(" ({} dismissed)", words::count(struck)) } else { String::new() };
+        let mut lines = vec![format!(
+            "{name} read {}, cast {} ({} against), objected {}{struck}, and was decisive in {}.",
+            counted(read, "proposal"),
+            counted(ballots, "ballot"),
+            words::count(against),
+            words::times(objections),
+            counted(turned, "stage"),
+        )];
+        let brought = scene.world.proposals().proposer().iter().filter(|proposer| **proposer == party).count();
+        let brought = counted(u32::try_from(brought).unwrap_or(u32::MAX), "proposal");
+        let there = if parties.active()[party.idx()] { "is still a member" } else { "has left" };
+        let satisfaction = parties.satisfaction()[party.idx()];
+        lines.push(format!("It submitted {brought}; it {there}, with a satisfaction of {satisfaction:.2}."));
+        if let Some(row) = scene.world.treasury().funders().iter().find(|row| row.party == party) {
+            let [pledged, paid, back] = [row.pledged, row.paid_in, took_along].map(|amount| scene.names.money(amount));
+            lines.push(format!("Of {pledged} pledged it paid in {paid} and took back {back}."));
+        }
+        lines
+    }
+}
+
+/// What a party does in a tick. Its own proposals have lines of their own.
+pub fn lines(scene: &Scene, party: PartyId, events: &[Event]) -> Vec<String> {
+    let own = || events.iter().filter(|event| super::event_grouping::party(event) == Some(party));
+    let on = |wanted: &dyn Fn(&Event) -> bool| -> Vec<ProposalId> {
+        own().filter(|event| wanted(event)).filter_map(super::event_grouping::proposal).collect()
+    };
+    let mut said: Vec<String> = Vec::new();
+    let mut say = |verb: &str, proposals: Vec<ProposalId>| {
+        if !proposals.is_empty() {
+            let names: Vec<String> = proposals.iter().map(|p| scene.names.proposal(scene.world, *p)).collect();
+            said.push(format!("{verb} {}", words::list(&names)));
+        }
+    };
+    say("reads", on(&|event| matches!(event, Event::Read(..))));
+    for (choice, verb) in
+        [(Ballot::Yes, "is for"), (Ballot::No, "is against"), (Ballot::Veto, "vetoes"), (Ballot::Abstain, "abstains on")]
+    {
+        say(verb, on(&|event| matches!(event, Event::Voted(_, _, cast) if *cast == choice)));
+    }
+    for event in own() {
+        let about = super::event_grouping::proposal(event).map(|p| scene.names.proposal(scene.world, p)).unwrap_or_default();
+        match *event {
+            Event::Objected(_, _, ground) => said.push(format!("objects to {about} ({})", words::ground(ground))),
+            Event::Marked(_, _, mark) => said.push(format!("{} ({about})", words::mark(mark, "s"))),
+            Event::Judged(_, _, true, _) => said.push(format!("has its objection to {about} upheld")),
+            Event::Judged(_, _, false, _) => said.push(format!("has its objection to {about} dismissed")),
+            Event::GaveNotice(_, reason) => said.push(format!("gives notice: {}", words::reason(reason))),
+            Event::TookBack(_) => said.push("withdraws its notice".to_owned()),
+            Event::Left(_, reason, amount) => {
+                said.push(format!("leaves with {}: {}", scene.names.money(amount), words::reason(reason)));
+            }
+            Event::Skipped(_) => said.push("withholds a payment that is due".to_owned()),
+            Event::Drawn(..) => said.push(format!("is drawn for {about}")),
+            Event::Warned(..) => said.push(format!("warns others that money from {about} would be diverted")),
+            Event::Elected(_, body) => said.push(format!("is elected to {}", scene.names.body(body))),
+            Event::Decisive(..) => said.push(format!("is decisive for {about}")),
+            Event::Staked(_, _, amount) => said.push(format!("stakes {} on {about}", scene.names.money(amount))),
+            Event::PaidBack(_, _, amount) => {
+                said.push(format!("is paid {} for what it staked on {about}", scene.names.money(amount)))
+            }
+            // What it read and voted is told above.
+            _ => {}
+        }
+    }
+    let name = scene.names.party(party);
+    if said.is_empty() { Vec::new() } else { vec![format!("{name} {}.", said.join("; "))] }
+}

@@ -1,0 +1,159 @@
+//! The narrator: reports a whole run in brief, or one proposal or member in full.
+
+use super::event_grouping::{self, Moment, Strand, strands};
+use super::event_sentences::Scene;
+use super::member_actions::Deeds;
+use super::names::Names;
+use super::stage_tally::Tallies;
+use crate::event::Event;
+use crate::scenario::Scenario;
+use crate::world::World;
+use folkmoot_base::text::capital;
+use folkmoot_base::units::{PartyId, ProposalId, Tick};
+
+/// What is told.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Focus {
+    /// Everything, each stage of a proposal summed up where it ends.
+    Everything,
+    /// All about the proposal of this name.
+    Proposal(String),
+    /// What a party does, and what becomes of its own proposals.
+    Party(PartyId),
+}
+
+/// Listens to a run from its first tick and tells it day by day.
+pub struct Teller<'s> {
+    names: Names<'s>,
+    focus: Focus,
+    tallies: Tallies,
+    /// The proposal that was asked about, once it has been submitted.
+    pub chosen: Option<ProposalId>,
+    deeds: Deeds,
+}
+
+impl<'s> Teller<'s> {
+    /// A listener for one run of a scenario.
+    pub fn new(scenario: &'s Scenario, focus: Focus) -> Teller<'s> {
+        let names = Names::of(scenario);
+        Teller { names, focus, tallies: Tallies::default(), chosen: None, deeds: Deeds::default() }
+    }
+
+    /// Takes in a tick and tells it: one line per proposal, party or matter that there is something to say about, none on a
+    /// quiet day.
+    pub fn hear(&mut self, world: &World, events: &[Event]) -> Vec<String> {
+        let now = last_tick(world);
+        self.choose(world, events);
+        let strands = strands(now, events, world.closings(), &mut self.tallies);
+        let scene = Scene { names: &self.names, world, now };
+        match self.focus {
+            Focus::Everything => strands.iter().filter_map(|strand| brief(&scene, strand)).collect(),
+            Focus::Proposal(_) => {
+                let chosen = strands.iter().find(|strand| strand.about.is_some() && strand.about == self.chosen);
+                chosen.and_then(|strand| told(&scene, strand, Story::Proposal)).map(opened).into_iter().collect()
+            }
+            Focus::Party(party) => {
+                self.deeds.take_in(party, events);
+                let own = |strand: &&Strand| strand.about.is_some_and(|p| world.proposals().proposer()[p.idx()] == party);
+                let doings = super::member_actions::lines(&scene, party, events);
+                let own = strands.iter().filter(own).filter_map(|strand| brief(&scene, strand));
+                doings.into_iter().chain(own).collect()
+            }
+        }
+    }
+
+    /// The events of a tick that it tells, for programs. Not to be mixed with [`Teller::hear`].
+    pub fn facts(&mut self, world: &World, events: &[Event]) -> Vec<serde_json::Value> {
+        self.choose(world, events);
+        let own = |p: ProposalId, party: PartyId| world.proposals().proposer()[p.idx()] == party;
+        let wanted = |event: &&Event| match self.focus {
+            Focus::Everything => true,
+            Focus::Proposal(_) => self.chosen.is_some() && event_grouping::proposal(event) == self.chosen,
+            Focus::Party(party) => {
+                event_grouping::party(event) == Some(party) || event_grouping::proposal(event).is_some_and(|p| own(p, party))
+            }
+        };
+        let now = last_tick(world);
+        events.iter().filter(wanted).map(|event| super::event_fields::facts(&self.names, world, now, event)).collect()
+    }
+
+    /// What it comes to at the end, in sentences.
+    pub fn in_all(&self, world: &World) -> Vec<String> {
+        let scene = Scene { names: &self.names, world, now: last_tick(world) };
+        match self.focus {
+            Focus::Everything => super::summary::of_run(&scene),
+            Focus::Proposal(_) => self.chosen.map_or_else(Vec::new, |proposal| super::summary::of_proposal(&scene, proposal)),
+            Focus::Party(party) => self.deeds.in_all(&scene, party),
+        }
+    }
+
+    fn choose(&mut self, world: &World, events: &[Event]) {
+        let Focus::Proposal(name) = &self.focus else { return };
+        for event in events {
+            if let Event::Submitted(proposal) = event
+                && self.names.proposal(world, *proposal) == *name
+            {
+                self.chosen = Some(*proposal);
+            }
+        }
+    }
+}
+
+/// The tick that the world has just been through.
+fn last_tick(world: &World) -> Tick {
+    Tick(world.now().0.saturating_sub(1))
+}
+
+/// A strand in brief: what happens inside a stage is summed up by its end.
+fn brief(scene: &Scene, strand: &Strand) -> Option<String> {
+    let text = told(scene, strand, Story::Run)?;
+    let named = strand.moments.iter().any(|moment| matches!(moment.event, Event::Submitted(_)));
+    match strand.about {
+        Some(proposal) if !named => Some(format!("{}: {text}", scene.names.proposal(scene.world, proposal))),
+        _ => Some(opened(text)),
+    }
+}
+
+fn told(scene: &Scene, strand: &Strand, story: Story) -> Option<String> {
+    let sentences = strand.moments.iter().filter(|moment| story_with(moment) <= story).map(|moment| scene.sentence(moment));
+    let sentences: Vec<String> = sentences.collect();
+    (!sentences.is_empty()).then(|| sentences.join("; ") + ".")
+}
+
+/// A line that begins with a word of ours takes a capital; one that begins with a name of the scenario's stays as it is.
+fn opened(line: String) -> String {
+    let ideas = line.split(' ').nth(1).is_some_and(|word| word.starts_with("idea"));
+    let ours = ideas || ["cell ", "the adversary", "the organisation"].iter().any(|start| line.starts_with(start));
+    if ours { capital(&line) } else { line }
+}
+
+/// Stories, the shortest first: each tells what those before it do, and more.
+#[derive(Clone, Copy, PartialEq, PartialOrd)]
+enum Story {
+    Run,
+    Proposal,
+    /// One that nobody is told.
+    Everything,
+}
+
+/// The shortest story with a moment in it.
+fn story_with(moment: &Moment) -> Story {
+    match moment.event {
+        Event::Met(_, _, true) => Story::Everything,
+        // What stands without a judge is told by the stage's end, and so is who turned it, and how many took part.
+        Event::Judged(_, _, true, 0) => Story::Proposal,
+        Event::Decisive(..)
+        | Event::GroupDecisive(..)
+        | Event::AdversaryDecisive(_)
+        | Event::TookPart(..)
+        | Event::CouldTurn(..)
+        | Event::Chose(_) => Story::Everything,
+        Event::StageOpened(..)
+        | Event::Read(..)
+        | Event::Tabled(..)
+        | Event::Voted(..)
+        | Event::Marked(..)
+        | Event::Drawn(..) => Story::Proposal,
+        _ => Story::Run,
+    }
+}

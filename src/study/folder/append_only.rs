@@ -1,0 +1,67 @@
+//! An append-only file, and the length of it known to be complete.
+
+use super::atomic_write;
+use crate::error::Error;
+use std::fs::File;
+use std::io::{self, Seek, SeekFrom, Write};
+use std::path::PathBuf;
+
+/// A file that grows at its end.
+pub struct Tail {
+    /// Where it is.
+    pub path: PathBuf,
+    file: File,
+    /// Bytes that are whole.
+    length: u64,
+}
+
+impl Tail {
+    /// Opens a file, or makes it; nothing of it is known to be whole yet.
+    ///
+    /// # Errors
+    /// When the disk refuses.
+    pub fn open(path: PathBuf) -> Result<Tail, Error> {
+        let file = atomic_write::open(&path)?;
+        Ok(Tail { path, file, length: 0 })
+    }
+
+    /// Writes a piece that is whole by itself: all of it, or nothing if the disk refuses. Unbuffered: what a crash can lose is the
+    /// piece that was being written.
+    ///
+    /// # Errors
+    /// When the disk refuses.
+    pub fn add(&mut self, bytes: &[u8]) -> Result<(), Error> {
+        if let Err(error) = self.file.write_all(bytes) {
+            // The first error is the one to tell.
+            let _ = self.cut_to(self.length);
+            return Err(Error::io("write", &self.path)(error));
+        }
+        self.length += bytes.len() as u64;
+        Ok(())
+    }
+
+    /// Fills the buffer from a place in the file. Several threads may do so at once.
+    ///
+    /// # Errors
+    /// When the disk refuses, and at the end of the file.
+    pub fn read_at(&self, start: u64, buffer: &mut [u8]) -> io::Result<()> {
+        #[cfg(unix)]
+        let read = std::os::unix::fs::FileExt::read_exact_at(&self.file, buffer, start);
+        #[cfg(not(unix))]
+        let read = File::open(&self.path).and_then(|mut file| {
+            file.seek(SeekFrom::Start(start))?;
+            io::Read::read_exact(&mut file, buffer)
+        });
+        read
+    }
+
+    /// Cuts the file to what is whole: this much.
+    ///
+    /// # Errors
+    /// When the disk refuses.
+    pub fn cut_to(&mut self, length: u64) -> Result<(), Error> {
+        let cut = self.file.set_len(length).and_then(|()| self.file.seek(SeekFrom::Start(length)));
+        self.length = cut.map_err(Error::io("shorten", &self.path))?;
+        Ok(())
+    }
+}

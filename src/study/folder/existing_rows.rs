@@ -1,0 +1,134 @@
+//! Looks up, by run, the existing rows of a finished sweep that is being extended.
+
+use super::file_names::{EARLIER, RUNS};
+use super::{Layout, atomic_write, journal};
+use crate::error::{Error, refusal};
+use crate::runs::{Run, Status, run_id, seal};
+use std::fs::File;
+use std::io::{BufRead, BufReader, BufWriter, Seek, SeekFrom, Write};
+use std::path::{Path, PathBuf};
+
+/// Rows found in a file, by the hash of their run.
+pub struct Earlier {
+    file: Option<PathBuf>,
+    /// Hash of a run and place of its line; sorted.
+    lines: Vec<(u64, u64)>,
+}
+
+impl Earlier {
+    /// Finds the rows of a table that has this first line.
+    ///
+    /// # Errors
+    /// When the file cannot be read or has other columns.
+    pub fn find(path: PathBuf, header: &str) -> Result<Earlier, Error> {
+        let mut lines = Vec::new();
+        let mut reader = BufReader::new(File::open(&path).map_err(Error::io("read", &path))?);
+        let mut line = String::new();
+        let mut place = reader.read_line(&mut line).map_err(Error::io("read", &path))? as u64;
+        if line != header {
+            let hint = "`--force` replaces the results, `--out DIR` writes elsewhere";
+            return Err(refusal(&path, "rows with other columns", "rows of this experiment", hint));
+        }
+        loop {
+            line.clear();
+            let length = reader.read_line(&mut line).map_err(Error::io("read", &path))? as u64;
+            // A line without an end was being written.
+            let Some(hash) = line.get(..16).filter(|_| line.ends_with('\n')).and_then(hash) else { break };
+            lines.push((hash, place));
+            place += length;
+        }
+        lines.sort_unstable();
+        Ok(Earlier { file: Some(path), lines })
+    }
+
+    /// No rows at all.
+    pub fn none() -> Earlier {
+        Earlier { file: None, lines: Vec::new() }
+    }
+
+    /// A reader for one thread, of rows of this shape.
+    pub fn reader<'e>(&'e self, layout: &'e Layout) -> Lookup<'e> {
+        Lookup { earlier: self, layout, open: None, line: String::new() }
+    }
+
+    /// Copies the rows of a folder to where they are looked for while it is extended, beside those that lie there already because
+    /// it was being extended before.
+    ///
+    /// # Errors
+    /// When those have other columns, or the disk refuses.
+    pub fn keep(folder: &Path) -> Result<(), Error> {
+        let (rows, place) = (folder.join(RUNS), folder.join(EARLIER));
+        let read = || Error::io("read", &rows);
+        let mut reader = BufReader::new(File::open(&rows).map_err(read())?);
+        let mut line = String::new();
+        reader.read_line(&mut line).map_err(read())?;
+        let before = if place.is_file() { Earlier::find(place.clone(), &line)? } else { Earlier::none() };
+        atomic_write::fill(&place, |file| {
+            let mut out = BufWriter::new(file);
+            let write = || Error::io("write", &place);
+            match &before.file {
+                Some(old) => File::open(old).and_then(|mut old| std::io::copy(&mut old, &mut out)).map(drop),
+                None => out.write_all(line.as_bytes()),
+            }
+            .map_err(write())?;
+            loop {
+                line.clear();
+                reader.read_line(&mut line).map_err(read())?;
+                let Some(row) = line.strip_suffix('\n') else { break };
+                let Some(hash) = row.get(..16).and_then(hash) else { break };
+                if before.place_of(hash).is_none() {
+                    writeln!(out, "{row}{BEFORE_SEAL}{}", seal(row)).map_err(write())?;
+                }
+            }
+            out.flush().map_err(write())
+        })
+    }
+
+    /// The rows that [`Earlier::keep`] left in a folder, if it did.
+    pub fn kept(folder: &Path) -> Option<PathBuf> {
+        Some(folder.join(EARLIER)).filter(|path| path.is_file())
+    }
+
+    fn place_of(&self, wanted: u64) -> Option<u64> {
+        let at = self.lines.partition_point(|(hash, _)| *hash < wanted);
+        self.lines.get(at).filter(|(hash, _)| *hash == wanted).map(|(_, place)| *place)
+    }
+}
+
+/// What stands between a row and its seal. One that does not fit is run again.
+const BEFORE_SEAL: char = '|';
+
+fn hash(id: &str) -> Option<u64> {
+    u64::from_str_radix(id, 16).ok()
+}
+
+/// Reads rows back.
+pub struct Lookup<'e> {
+    earlier: &'e Earlier,
+    layout: &'e Layout,
+    open: Option<BufReader<File>>,
+    line: String,
+}
+
+impl Lookup<'_> {
+    /// The run of a replicate at a point of this number and identity; `None` if it is not there or no longer reads as a run.
+    pub fn run(&mut self, number: usize, point: &str, replicate: u64) -> Option<Run> {
+        if self.earlier.lines.is_empty() {
+            return None;
+        }
+        let id = run_id(point, replicate);
+        let place = self.earlier.place_of(hash(&id)?)?;
+        if self.open.is_none() {
+            self.open = File::open(self.earlier.file.as_ref()?).ok().map(BufReader::new);
+        }
+        let reader = self.open.as_mut()?;
+        reader.seek(SeekFrom::Start(place)).ok()?;
+        self.line.clear();
+        reader.read_line(&mut self.line).ok()?;
+        let (row, _) = self.line.trim_end().rsplit_once(BEFORE_SEAL).filter(|(row, found)| *found == seal(row))?;
+        let mut fields = Vec::new();
+        self.layout.read(row, number, replicate, &mut fields)?;
+        // What ran out of time may do better now.
+        journal::run_of(&fields, self.layout.n_metrics).filter(|run| run.status != Status::TimedOut)
+    }
+}

@@ -1,0 +1,118 @@
+//! Converts CSV tables to Parquet, with the same columns in the same order but typed.
+//!
+//! A number is a DOUBLE, a count an INT64, all else a string; an empty cell is null. Row groups are bounded, so memory stays
+//! constant. The same table gives the same bytes.
+
+use super::column_type::{Axes, Holds};
+use super::file_names::{OF_ONE_SCENARIO, TABLES};
+use super::{Folder, Manifest, POINTS, RAW};
+use crate::error::{Error, refusal};
+use crate::plan::Plan;
+
+/// In which forms tables are written.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Format {
+    /// As CSV.
+    #[default]
+    Csv,
+    /// As Parquet too.
+    Parquet,
+}
+
+/// What each axis of a plan holds, where its tables have Parquet copies at all: whole numbers, numbers, or texts if any point has one.
+pub fn axes_for(plan: &Plan, format: Format) -> Axes {
+    if format == Format::Csv {
+        return Axes::new();
+    }
+    let of = |at: usize| {
+        let mut values = plan.points.iter().map(|point| point.values[at].as_str());
+        let number = |value: &str| value.parse::<f64>().is_ok_and(f64::is_finite);
+        if values.clone().all(|value| value.parse::<i64>().is_ok()) {
+            Holds::Whole
+        } else if values.all(number) {
+            Holds::Number
+        } else {
+            Holds::Text
+        }
+    };
+    plan.axes.iter().enumerate().map(|(at, axis)| (axis.path.clone(), of(at))).collect()
+}
+
+/// Forms in which results that are added to are written: those asked for, and those that the folder has; the course of every run
+/// is one too.
+///
+/// # Errors
+/// When this build does not write one of them.
+pub fn forms(folder: &Folder, before: &Manifest, (format, raw): (Format, bool)) -> Result<(Format, bool), Error> {
+    let has = |name: &str| folder.path().join(name).is_file() && before.owns_file(folder.path(), name);
+    let format = if has("runs.parquet") { Format::Parquet } else { format };
+    refuse(format).map(|()| (format, raw || has(RAW)))
+}
+
+/// Refuses a form that this build does not write.
+///
+/// # Errors
+/// When it is Parquet and that was left out.
+pub fn refuse(format: Format) -> Result<(), Error> {
+    if format == Format::Csv || cfg!(feature = "parquet") {
+        return Ok(());
+    }
+    let hint = "build it without `--no-default-features`, or leave out `--format`";
+    Err(refusal("this build of folkmoot".as_ref(), "no support for Parquet", "the feature `parquet`", hint))
+}
+
+/// Gives every table of a folder its Parquet copy, or takes away the Parquet copies of what was there before.
+///
+/// # Errors
+/// When the disk refuses.
+pub fn write_parquet(folder: &Folder, format: Format, axes: &Axes) -> Result<(), Error> {
+    for stem in tables(folder) {
+        let (table, copy) = (folder.path().join(format!("{stem}.csv")), format!("{stem}.parquet"));
+        #[cfg(feature = "parquet")]
+        if format == Format::Parquet && table.is_file() {
+            folder.fill(&copy, |file| super::parquet::write(&table, own_types(stem).as_ref().unwrap_or(axes), file))?;
+            continue;
+        }
+        let _ = (&table, format, axes);
+        folder.remove(&copy)?;
+    }
+    Ok(())
+}
+
+/// Returns the stems of the tables that results in this folder may have. A sweep has no `stages.csv` or `without.csv` of its own.
+fn tables(folder: &Folder) -> impl Iterator<Item = &'static str> {
+    let is_sweep = folder.path().join(POINTS).is_file();
+    TABLES.into_iter().filter(move |stem| !is_sweep || !OF_ONE_SCENARIO.contains(stem))
+}
+
+/// Returns the column types of `stages.csv` and `without.csv`, whose column names mean something else in other tables.
+#[cfg(feature = "parquet")]
+fn own_types(stem: &str) -> Option<Axes> {
+    use super::columns::fixed::{COUNT, OF_STAGES, OF_WITHOUT};
+    let (columns, counts) = match stem {
+        "stages" => (OF_STAGES, folkmoot_model::metrics::StageCounts::COLUMNS),
+        "without" => (OF_WITHOUT, &[][..]),
+        _ => return None,
+    };
+    let holds = |range: &str| match range {
+        "text" => Holds::Text,
+        _ if range == COUNT[1] => Holds::Whole,
+        _ => Holds::Number,
+    };
+    let columns = columns.iter().map(|column| (column.name.to_owned(), holds(column.range)));
+    Some(columns.chain(counts.iter().map(|(name, _)| ((*name).to_owned(), Holds::Whole))).collect())
+}
+
+/// Gives the tables of a finished folder their Parquet copies, if they are asked for and not there yet.
+///
+/// # Errors
+/// When somebody changed the folder, or the disk refuses.
+pub fn add_parquet(folder: &Folder, mut manifest: Manifest, format: Format, axes: &Axes) -> Result<(), Error> {
+    let has = |stem: &str, form: &str| folder.path().join(format!("{stem}.{form}")).is_file();
+    if format == Format::Csv || tables(folder).all(|stem| has(stem, "parquet") || !has(stem, "csv")) {
+        return Ok(());
+    }
+    folder.refuse_changed(!manifest.fits(folder.path())?)?;
+    write_parquet(folder, format, axes)?;
+    manifest.conclude(folder)
+}

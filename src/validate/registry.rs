@@ -1,0 +1,36 @@
+//! The registry of test vector kinds.
+
+use super::kind::{Basis, Kind};
+use super::{behaviour, closed_forms, disputes, dual_governance, funding, governor, mechanisms, power, tally, veto};
+
+const FACT: Kind = Kind {
+    name: "empirical.fact",
+    answered: Basis::NotCovered("for calibration, to the order of magnitude; to be compared with the bands of shipped scenarios"),
+    answer: None,
+    run: None,
+    loose: &[],
+};
+
+const FAMILIES: &[&[Kind]] = &[
+    &[FACT],
+    power::KINDS,
+    governor::KINDS,
+    veto::KINDS,
+    tally::KINDS,
+    mechanisms::KINDS,
+    disputes::KINDS,
+    dual_governance::KINDS,
+    behaviour::KINDS,
+    funding::KINDS,
+    closed_forms::KINDS,
+];
+
+/// A kind by name.
+pub fn find(name: &str) -> Option<&'static Kind> {
+    FAMILIES.iter().copied().flatten().find(|kind| kind.name == name)
+}
+
+/// Every name.
+pub fn names() -> impl Iterator<Item = &'static str> {
+    FAMILIES.iter().copied().flatten().map(|kind| kind.name)
+}
