@@ -1,11 +1,11 @@
 //! Measures the effect of the rule under study: repeats a result folder's runs without it, using common random numbers, and
 //! writes the differences as a table.
 
-use super::Progress;
-use super::compare::{Changes, Contest, Heat, contrasts, gather};
-use super::runner::{RunRequest, Watch};
+use super::compare::{Changes, Contest, Heat, compare_rounds, contrasts};
+use super::execution::{Progress, RunRequest, Watch};
 use crate::error::{Error, refusal};
 use crate::folder::{Folder, Rows, WITHOUT};
+use crate::runs::variants::Halt;
 use crate::runs::{Status, Worker};
 use folkmoot_model::metrics::{Column, waits_by_kind};
 use folkmoot_model::scenario::{NONE, Scenario};
@@ -39,13 +39,13 @@ fn waits_of_rule(with: &Scenario, without: &Scenario) -> Vec<String> {
     waits.filter(|(kind, _)| owners.as_ref().is_none_or(|owners| owners.contains(kind))).map(|(_, id)| id).collect()
 }
 
-/// Runs what is missing of the other scenario and writes the table; `false` if it was stopped before that.
+/// Simulates the missing runs of the scenario without the rule, and writes the table of differences.
 pub(super) fn beside(
     request: &RunRequest,
     other: &Scenario,
     (folder, rows, columns): (&Folder, &Rows, &[Column]),
     watch: &mut Watch,
-) -> Result<bool, Error> {
+) -> Result<(), Halt> {
     let waits = waits_of_rule(request.scenario, other);
     let plain = columns.iter().enumerate().filter(|(_, column)| column.is_plain() || waits.contains(&column.id));
     let (places, metrics): (Vec<usize>, Vec<String>) = plain.map(|(place, column)| (place, column.id.clone())).unzip();
@@ -69,11 +69,9 @@ pub(super) fn beside(
             Some(Heat { replicate, runs, changes: vec![Changes::default()] })
         }
     };
-    let verdict = gather(&contest, before, watch.pool, worker, &mut |round| {
+    let comparison = compare_rounds(&contest, before, watch.pool, worker, &mut |round| {
         (watch.tell)(Progress::Without);
         kept.keep(round)
     })?;
-    let Some(verdict) = verdict else { return Ok(false) };
-    folder.write(WITHOUT, &contrasts(&verdict, &["without", "with"]))?;
-    Ok(true)
+    Ok(folder.write(WITHOUT, &contrasts(&comparison, &["without", "with"]))?)
 }

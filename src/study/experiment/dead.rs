@@ -4,6 +4,7 @@
 //! attention of a group that is never consulted, or a stage whose guard never holds.
 
 use crate::error::Error;
+use crate::runs::variants::{Variant, first_difference};
 use crate::runs::{Pool, Run, Status, Worker};
 use folkmoot_model::metrics::Columns;
 use folkmoot_model::scenario::{Knob, Problems, Scenario, knobs};
@@ -40,10 +41,7 @@ pub struct Baseline {
     file: PathBuf,
     /// Its edits.
     sets: Vec<(String, String)>,
-    text: String,
-    ids: Vec<String>,
-    /// What a run takes of the memory, about.
-    bytes: f64,
+    scenario: Scenario,
     runs: Vec<Run>,
 }
 
@@ -53,25 +51,23 @@ impl Baseline {
     /// # Errors
     /// What is wrong with the file or an edit.
     pub fn of_file(path: &Path, sets: &[(String, String)], replicates: u64) -> Result<Baseline, Problems> {
-        let text = Scenario::load_with(path, sets)?.0.resolved;
-        let scenario = Scenario::parse("as it stands", &text)?;
+        let scenario = Scenario::parse("baseline", &Scenario::load_with(path, sets)?.0.resolved)?;
         let stop = AtomicBool::new(false);
         let mut worker = Worker::new(&scenario, &stop);
         let runs = (0..replicates).filter_map(|replicate| worker.run(replicate)).collect();
-        let (ids, bytes) = (ids(&scenario), scenario.demand.bytes());
-        Ok(Baseline { file: path.to_owned(), sets: sets.to_vec(), text, ids, bytes, runs })
+        Ok(Baseline { file: path.to_owned(), sets: sets.to_vec(), scenario, runs })
     }
 
     /// Every parameter that the scenario says, defaults included; with `absent`, those too that it leaves out.
     pub fn knobs(&self, absent: bool) -> Vec<Knob> {
-        knobs(&self.text, absent)
+        knobs(&self.scenario.resolved, absent)
     }
 
     /// Gives a parameter its other values, one after the other, until one moves a metric.
     pub fn vary(&self, knob: &Knob) -> Variation {
         let mut tried = Vec::new();
         for other in &knob.others {
-            for scenario in self.with(&knob.path, other) {
+            for scenario in self.variants(&knob.path, other) {
                 if tried.last() != Some(other) {
                     tried.push(other.clone());
                 }
@@ -84,33 +80,24 @@ impl Baseline {
         Variation { knob: knob.clone(), tried, verdict }
     }
 
-    /// The scenario after an edit: with every default as it was, and, where that is another one, with what follows from the edit.
-    fn with(&self, path: &str, value: &str) -> Vec<Scenario> {
-        let set = (path.to_owned(), value.to_owned());
-        let resolved = Scenario::parse_with("varied", &self.text, std::slice::from_ref(&set)).ok();
-        let sets: Vec<(String, String)> = self.sets.iter().cloned().chain([set]).collect();
-        let written = Scenario::load_with(&self.file, &sets).ok();
-        let mut varied: Vec<Scenario> = resolved.into_iter().chain(written).map(|(scenario, _)| scenario).collect();
-        varied.dedup_by(|second, first| second.resolved == first.resolved);
-        varied
+    /// Applies an edit with every default held fixed and, if that gives another scenario, with the defaults that follow from the edit.
+    fn variants(&self, path: &str, value: &str) -> Vec<Scenario> {
+        let edit = [(path.to_owned(), value.to_owned())];
+        let resolved = Variant::new(&self.scenario, &edit).map(|variant| variant.scenario);
+        let written = Scenario::load_with(&self.file, &[&self.sets[..], &edit].concat()).ok().map(|(scenario, _)| scenario);
+        let mut variants: Vec<Scenario> = resolved.into_iter().chain(written).collect();
+        variants.dedup_by(|second, first| second.resolved == first.resolved);
+        variants
     }
 
-    fn differs(&self, scenario: &Scenario, value: &str) -> Option<Liveness> {
-        if ids(scenario) != self.ids {
-            return Some(Liveness::Moved(value.to_owned()));
-        }
-        let stop = AtomicBool::new(false);
-        let mut worker = Worker::new(scenario, &stop);
-        for before in &self.runs {
-            let after = worker.run(before.replicate)?;
-            if after.status != before.status && after.status != Status::Ok {
-                return Some(Liveness::Failed(format!("{value}: {}", after.note)));
-            }
-            if after.metrics != before.metrics || after.series != before.series {
-                return Some(Liveness::Moved(value.to_owned()));
+    fn differs(&self, variant: &Scenario, value: &str) -> Option<Liveness> {
+        if metric_ids(variant) == metric_ids(&self.scenario) {
+            let run = first_difference(&self.runs, variant)?;
+            if run.status != Status::Ok && run.status != self.runs[run.replicate as usize].status {
+                return Some(Liveness::Failed(format!("{value}: {}", run.note)));
             }
         }
-        None
+        Some(Liveness::Moved(value.to_owned()))
     }
 }
 
@@ -121,12 +108,12 @@ impl Baseline {
 /// When the machine has no room for the runs.
 pub fn vary_all(baseline: &Baseline, threads: usize, stop: &AtomicBool) -> Result<Vec<Variation>, Error> {
     let knobs = baseline.knobs(false);
-    let pool = Pool::start(threads, knobs.len() as u64, baseline.bytes, stop)?;
+    let pool = Pool::start(threads, knobs.len() as u64, baseline.scenario.demand.bytes(), stop)?;
     let answers = pool.answers(knobs.len() as u64, || |job| Some(baseline.vary(&knobs[job as usize])));
     Ok(answers.unwrap_or_default())
 }
 
-fn ids(scenario: &Scenario) -> Vec<String> {
+fn metric_ids(scenario: &Scenario) -> Vec<String> {
     Columns::of(scenario).all().map(|column| column.id.to_string()).collect()
 }
 

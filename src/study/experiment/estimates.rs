@@ -28,8 +28,7 @@ pub fn sensitivity(answer: &Sensitivity) -> Vec<u8> {
         finding.estimates.iter().map(|estimate| {
             let input = estimate.input.map_or_else(String::new, |input| answer.inputs[input].path.clone());
             let (low, high) = estimate.interval.unzip();
-            let numbers = [Some(estimate.value), low, high].map(cell);
-            let [value, low, high] = numbers;
+            let [value, low, high] = [Some(estimate.value), low, high].map(cell);
             let method = estimate.how.name().to_owned();
             let (metric, measure) = (finding.metric.id.clone(), estimate.measure.name().to_owned());
             [metric, input, measure, value, low, high, method, estimate.n.to_string(), finding.at.clone()]

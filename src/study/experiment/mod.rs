@@ -11,6 +11,7 @@ pub mod compare;
 mod counterfactual;
 pub mod dead;
 pub mod estimates;
+mod execution;
 pub mod origin;
 pub mod reform;
 mod runner;
@@ -19,6 +20,8 @@ mod stored;
 pub mod sweep;
 pub mod tornado;
 pub mod verify;
+mod worker_cache;
 
 pub use counterfactual::{BESIDE, counterfactual};
-pub use runner::{Conclusion, How, Progress, RunRequest, RunResults, conduct};
+pub use execution::{Conclusion, How, Progress, RunRequest};
+pub use runner::{RunResults, conduct};

@@ -1,14 +1,13 @@
 //! Rebuilds any run of a result folder from its stored copies of the scenario and experiment.
 
+pub use super::stored::{each_line, points_of};
+
 use super::stored;
 use crate::error::{Error, refusal};
 use crate::export::sweep;
-use crate::folder::{Layout, Manifest, POINTS};
+use crate::folder::{Layout, Manifest};
 use crate::plan::{EXPERIMENT, Instead, Plan, SCENARIO};
-use folkmoot_model::input::Limit;
 use folkmoot_model::scenario::{Problems, Scenario};
-use std::fs::File;
-use std::io::{BufRead, BufReader};
 use std::path::{Path, PathBuf};
 
 /// A result folder and what made it.
@@ -92,33 +91,4 @@ fn load(folder: &Path, manifest: &Manifest) -> Result<Plan, Problems> {
 pub(super) fn changed_inputs(folder: &Path) -> Error {
     let found = "a scenario or experiment that does not match the hash in manifest.json";
     refusal(folder, found, "the inputs that were run", "restore scenario.toml and experiment.toml from the original folder")
-}
-
-/// Hands on every whole line of a file, without its end, with its number from 1; stops at `false`.
-///
-/// # Errors
-/// When the file is not there or cannot be read.
-pub fn each_line(path: &Path, take: &mut dyn FnMut(u64, &str) -> bool) -> Result<(), Error> {
-    let mut reader = BufReader::with_capacity(1 << 18, File::open(path).map_err(Error::io("read", path))?);
-    let (mut line, mut number) = (String::new(), 0);
-    while reader.read_line(&mut line).map_err(Error::io("read", path))? > 0 {
-        number += 1;
-        // A line without an end was being written.
-        let Some(whole) = line.strip_suffix('\n') else { break };
-        if !take(number, whole) {
-            break;
-        }
-        line.clear();
-    }
-    Ok(())
-}
-
-/// The ids in the `points.csv` of a sweep.
-///
-/// # Errors
-/// When it is not there or cannot be read.
-pub fn points_of(folder: &Path) -> Result<Vec<String>, Error> {
-    let path = folder.join(POINTS);
-    let text = Limit::STORED.read_text(&path).map_err(Error::io("read", &path))?;
-    Ok(text.lines().skip(1).filter_map(|line| line.split(',').next()).map(str::to_owned).collect())
 }

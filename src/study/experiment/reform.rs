@@ -10,10 +10,10 @@
 
 use super::tornado::LEVEL;
 use crate::error::Error;
-use crate::runs::{Ensemble, Run, Status};
+use crate::runs::variants::{Evaluator, Halt, Sample, unless_interrupted};
 use crate::stress::{Amendment, single_changes};
-use folkmoot_base::stats::{Paired, paired, paired_yes_no};
-use folkmoot_model::metrics::{Better, Column, Unit};
+use folkmoot_base::stats::{Kind, Paired};
+use folkmoot_model::metrics::{Better, Column};
 use folkmoot_model::scenario::Scenario;
 use serde::Serialize;
 use std::sync::atomic::AtomicBool;
@@ -93,60 +93,54 @@ impl Reform {
     }
 }
 
-/// Tries them all. Stopped early, it gives `None`. `seen` is told of each version that is done, and of how many there may be.
+/// Ranks every single rule change; `None` if `stop` was set. Calls `seen` after each variant, with an upper bound on their number.
 ///
 /// # Errors
 /// When the machine has no room for the runs.
 pub fn reforms(request: &ReformRequest, stop: &AtomicBool, seen: &mut dyn FnMut(usize)) -> Result<Option<Reforms>, Error> {
+    unless_interrupted(rank_changes(request, stop, seen))
+}
+
+fn rank_changes(request: &ReformRequest, stop: &AtomicBool, seen: &mut dyn FnMut(usize)) -> Result<Reforms, Halt> {
     let ReformRequest { scenario, metrics, replicates, threads } = *request;
     let (changes, goal) = (single_changes(scenario), &metrics[0]);
     let ids: Vec<String> = metrics.iter().map(|metric| metric.id.clone()).chain([STALLING.0.to_owned()]).collect();
-    let mut run = |chosen: &[usize], replicates| {
+    let (evaluator, mut runs_failed) = (Evaluator { metrics: &ids, threads, stop }, 0);
+    // Returns the effects of each chosen change, and whether it leaves more proposals undecided.
+    let mut evaluate = |chosen: &[usize], replicates, level: f64| -> Result<(Vec<Reform>, Vec<bool>), Halt> {
         let scenarios = std::iter::once(scenario).chain(chosen.iter().map(|at| &changes[*at].1)).collect();
-        Ensemble { scenarios, replicates, metrics: &ids, threads }.rows(stop, || seen(changes.len() + FINALISTS + 2))
-    };
-    let compare = |chosen: &[usize], rows: &[Vec<Run>], level: f64| -> Vec<Reform> {
-        let reform = |(at, own): (&usize, &Vec<Run>)| {
-            let effects = metrics.iter().enumerate().map(|(place, metric)| effect(metric, &pairs(&rows[0], own, place), level));
-            Reform { change: changes[*at].0.clone(), effects: effects.collect() }
+        let samples = evaluator.run(scenarios, replicates, || seen(changes.len() + FINALISTS + 2))?;
+        runs_failed += samples.iter().map(Sample::n_failed).sum::<u64>() as usize;
+        let reform = |(at, variant): (&usize, &Sample)| {
+            let effects = metrics.iter().map(|metric| effect(metric, &samples[0], variant, level)).collect();
+            let open = samples[0].difference(variant, STALLING.0, Kind::Share, LEVEL);
+            (Reform { change: changes[*at].0.clone(), effects }, open.is_some_and(|open| open.difference > STALLING.1))
         };
-        chosen.iter().zip(&rows[1..]).map(reform).collect()
+        Ok(chosen.iter().zip(&samples[1..]).map(reform).unzip())
     };
     let mut chosen: Vec<usize> = (0..changes.len()).collect();
-    let Some(first) = run(&chosen, 0..replicates)? else { return Ok(None) };
-    let screening = compare(&chosen, &first, LEVEL);
-    let stalls = |rows: &[Vec<Run>], at: usize| {
-        let (before, after) = pairs(&rows[0], &rows[at + 1], metrics.len());
-        paired(&before, &after, LEVEL).is_some_and(|open| open.difference > STALLING.1)
-    };
-    chosen.retain(|at| !stalls(&first, *at));
+    let (screening, stalls) = evaluate(&chosen, 0..replicates, LEVEL)?;
+    chosen.retain(|at| !stalls[*at]);
     let mut n_stalling = changes.len() - chosen.len();
     chosen.retain(|at| screening[*at].gain(goal) > 0.0);
     chosen.sort_by(|a, b| screening[*b].gain(goal).total_cmp(&screening[*a].gain(goal)));
-    // Two ways to say the same take one place, and so do neighbours that change the same number.
+    // Adjacent changes with identical effects, or of the same parameter, count as one finalist.
     chosen.dedup_by_key(|at| &screening[*at].effects);
     chosen.dedup_by_key(|at| changes[*at].0.edits.first().map(|(path, _)| path));
     chosen.truncate(FINALISTS);
-    let Some(second) = run(&chosen, replicates..(1 + FINAL_FACTOR) * replicates)? else { return Ok(None) };
-    let finals = compare(&chosen, &second, 1.0 - (1.0 - LEVEL) / chosen.len().max(1) as f64);
+    let joint_level = 1.0 - (1.0 - LEVEL) / chosen.len().max(1) as f64;
+    let (finals, stalls) = evaluate(&chosen, replicates..(1 + FINAL_FACTOR) * replicates, joint_level)?;
     let mut finalists: Vec<Reform> =
-        (0..).zip(finals).filter(|(at, _)| !stalls(&second, *at)).map(|(_, reform)| reform).collect();
+        finals.into_iter().zip(stalls).filter_map(|(one, stalls)| (!stalls).then_some(one)).collect();
     n_stalling += chosen.len() - finalists.len();
     finalists.sort_by(|a, b| b.helps().cmp(&a.helps()).then(b.gain(goal).total_cmp(&a.gain(goal))));
-    let runs_failed = first.iter().chain(&second).flatten().filter(|run| run.status != Status::Ok).count();
-    Ok(Some(Reforms { finalists, screening, n_stalling, runs_failed }))
+    Ok(Reforms { finalists, screening, n_stalling, runs_failed })
 }
 
-/// The values of a metric in the replicates that have one on both sides.
-fn pairs(before: &[Run], after: &[Run], place: usize) -> (Vec<f64>, Vec<f64>) {
-    before.iter().zip(after).filter_map(|(a, b)| a.metrics[place].zip(b.metrics[place])).unzip()
-}
-
-fn effect(metric: &Column, (before, after): &(Vec<f64>, Vec<f64>), level: f64) -> Option<RuleEffect> {
-    let method = if metric.unit == Unit::YesNo { paired_yes_no } else { paired };
-    let Paired { n, a, b, interval, .. } = method(before, after, level)?;
+fn effect(metric: &Column, baseline: &Sample, variant: &Sample, level: f64) -> Option<RuleEffect> {
+    let Paired { n, a, b, interval, .. } = baseline.difference(variant, &metric.id, metric.unit.kind(), level)?;
     let interval = interval.map(|interval| [interval.low, interval.high]);
-    let is_sure = interval.is_some_and(|[low, high]| low > 0.0 || high < 0.0);
-    let is_gain = metric.better.more().filter(|_| is_sure).map(|more| more == (b > a));
+    let is_significant = interval.is_some_and(|[low, high]| low > 0.0 || high < 0.0);
+    let is_gain = metric.better.more().filter(|_| is_significant).map(|more| more == (b > a));
     Some(RuleEffect { n, before: a, after: b, interval, is_gain })
 }

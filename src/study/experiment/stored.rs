@@ -2,14 +2,45 @@
 //! model.
 
 use crate::error::{Error, refusal};
-use crate::experiment::origin::each_line;
 use crate::folder::columns::OF_RUNS;
 use crate::folder::{COLUMNS, Manifest, POINTS, RUNS, column_names, table};
 use crate::plan::{Plan, Point, Replicates};
 use folkmoot_base::text::unguarded;
+use folkmoot_model::input::Limit;
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
+use std::fs::File;
+use std::io::{BufRead, BufReader};
 use std::path::Path;
+
+/// Hands on every whole line of a file, without its end, with its number from 1; stops at `false`.
+///
+/// # Errors
+/// When the file is not there or cannot be read.
+pub fn each_line(path: &Path, take: &mut dyn FnMut(u64, &str) -> bool) -> Result<(), Error> {
+    let mut reader = BufReader::with_capacity(1 << 18, File::open(path).map_err(Error::io("read", path))?);
+    let (mut line, mut number) = (String::new(), 0);
+    while reader.read_line(&mut line).map_err(Error::io("read", path))? > 0 {
+        number += 1;
+        // A line without an end was being written.
+        let Some(whole) = line.strip_suffix('\n') else { break };
+        if !take(number, whole) {
+            break;
+        }
+        line.clear();
+    }
+    Ok(())
+}
+
+/// The ids in the `points.csv` of a sweep.
+///
+/// # Errors
+/// When it is not there or cannot be read.
+pub fn points_of(folder: &Path) -> Result<Vec<String>, Error> {
+    let path = folder.join(POINTS);
+    let text = Limit::STORED.read_text(&path).map_err(Error::io("read", &path))?;
+    Ok(text.lines().skip(1).filter_map(|line| line.split(',').next()).map(str::to_owned).collect())
+}
 
 /// The header of a folder's `runs.csv`.
 ///
@@ -36,7 +67,7 @@ pub fn with_stored_columns(plan: &Plan, folder: &Path) -> Result<Option<Plan>, E
     let mut kept: Vec<usize> = metrics.iter().filter_map(|id| plan.column(id)).collect();
     if kept.len() < plan.columns.len() && folder.join(POINTS).is_file() {
         // A column that only newly added points have is not a new metric: leaving it out would lose results.
-        let stored: BTreeSet<String> = super::origin::points_of(folder)?.into_iter().collect();
+        let stored: BTreeSet<String> = points_of(folder)?.into_iter().collect();
         let (old, new): (Vec<&Point>, Vec<&Point>) = plan.points.iter().partition(|point| stored.contains(&point.id));
         let places = |points: Vec<&Point>| points.iter().flat_map(|point| point.places.clone()).collect::<BTreeSet<usize>>();
         if !old.is_empty() {

@@ -7,35 +7,35 @@ use std::ops::Range;
 use std::sync::atomic::AtomicBool;
 
 /// Replicates that are run as one job, in the same buffers.
-const LOT: u64 = 25;
+const BATCH: u64 = 25;
 
-/// What is run.
+/// Several scenarios to run with common random numbers, keeping the results in memory.
 pub struct Ensemble<'a> {
-    /// With the same seed, replicate `r` of each meets the same dice.
+    /// The scenarios. If they have the same seed, replicate `r` of each uses the same random numbers.
     pub scenarios: Vec<&'a Scenario>,
     /// Numbers of the replicates.
     pub replicates: Range<u64>,
     /// Ids of the metrics that are kept, as by [`Worker::with_metrics`].
     pub metrics: &'a [String],
-    /// Threads; they change nothing.
+    /// Number of threads; it does not affect the results.
     pub threads: usize,
 }
 
 impl Ensemble<'_> {
-    /// The runs, by scenario and replicate, without series; `None` if it was stopped. `done` is called after each scenario.
+    /// Returns the runs by scenario and replicate, without time series; `None` if `stop` was set. Calls `done` after each scenario.
     ///
     /// # Errors
-    /// When the machine has no room for the runs.
+    /// When there is not enough memory, or no thread can be started.
     pub fn rows(&self, stop: &AtomicBool, mut done: impl FnMut()) -> Result<Option<Vec<Vec<Run>>>, Error> {
         let Range { start, end } = self.replicates;
-        let lots = (end - start).div_ceil(LOT);
-        let jobs = lots * self.scenarios.len() as u64;
+        let batches = (end - start).div_ceil(BATCH);
+        let jobs = batches * self.scenarios.len() as u64;
         let bytes = self.scenarios.iter().map(|scenario| scenario.demand.bytes()).fold(0.0, f64::max);
         let pool = Pool::start(self.threads, jobs, bytes, stop)?;
-        let lot = |job: u64| {
-            let (point, from) = ((job / lots) as usize, start + job % lots * LOT);
+        let batch = |job: u64| {
+            let (point, from) = ((job / batches) as usize, start + job % batches * BATCH);
             let mut worker = Worker::new(self.scenarios[point], stop).without_series().with_metrics(self.metrics);
-            (from..end.min(from + LOT)).map(|replicate| Some(Run { point, ..worker.run(replicate)? })).collect()
+            (from..end.min(from + BATCH)).map(|replicate| Some(Run { point, ..worker.run(replicate)? })).collect()
         };
         let mut rows = vec![Vec::new(); self.scenarios.len()];
         let take = |runs: Vec<Run>| {
@@ -47,6 +47,6 @@ impl Ensemble<'_> {
             }
             Ok::<(), Error>(())
         };
-        Ok((in_order(0..jobs, &pool, || lot, take)? == jobs).then_some(rows))
+        Ok((in_order(0..jobs, &pool, || batch, take)? == jobs).then_some(rows))
     }
 }

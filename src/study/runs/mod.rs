@@ -12,6 +12,7 @@ pub(crate) mod identity;
 mod machine;
 mod pool;
 mod replicate;
+pub(crate) mod variants;
 
 pub use clock::Stopwatch;
 pub use ensemble::Ensemble;

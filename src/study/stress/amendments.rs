@@ -1,6 +1,7 @@
 //! Candidate rule changes: every number of a route halved and doubled, and missing safeguards. Each is an edit of the scenario,
 //! dropped if it is invalid or if `check` would warn of it without a run.
 
+use crate::runs::variants::Variant;
 use folkmoot_base::format;
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::rules::{Asks, Flaw};
@@ -24,13 +25,13 @@ impl Amendment {
         Amendment { words, edits: vec![(path, value.into())] }
     }
 
-    /// The scenario with it, and how many faults that has where nobody attacks; `None` if it is refused. A seat that decides alone is
-    /// none: a board may mean it.
-    pub(super) fn apply(&self, scenario: &Scenario) -> Option<(Scenario, usize)> {
-        let edits = [&self.edits[..], &[("adversary".to_owned(), NONE.to_owned())]].concat();
-        let (rules, warnings) = Scenario::parse_with(&scenario.name, &scenario.resolved, &edits).ok()?;
-        let n_defects = drafting::at_the_start(&rules).iter().filter(|defect| defect.flaw != Flaw::DecisiveSeat).count();
-        Some((rules, warnings.len() + n_defects))
+    /// Applies the change and removes the adversary; `None` if the result is invalid. Drafting defects count as warnings, except for a
+    /// seat that decides alone, which may be intended.
+    pub(super) fn apply(&self, scenario: &Scenario) -> Option<Variant> {
+        let mut variant = Variant::new(scenario, &[&self.edits[..], &[("adversary".to_owned(), NONE.to_owned())]].concat())?;
+        let defects = drafting::at_the_start(&variant.scenario);
+        variant.n_warnings += defects.iter().filter(|defect| defect.flaw != Flaw::DecisiveSeat).count();
+        Some(variant)
     }
 
     /// Both; `None` if they change the same rule.
@@ -54,42 +55,45 @@ enum Reach {
 /// Every change of one rule that is there, tighter or looser, with the scenario that it gives: people and adversary stay as they are.
 /// Another number is tried even where `check` warns of it.
 pub fn single_changes(scenario: &Scenario) -> Vec<(Amendment, Scenario)> {
-    let read = |edits: &[(String, String)]| Scenario::parse_with(&scenario.name, &scenario.resolved, edits).ok();
-    let Some((before, warnings)) = read(&[]) else { return Vec::new() };
-    let mut drafts = Vec::new();
-    for kind in &before.kinds {
-        let of = if before.kinds.len() > 1 { format!("for {} decisions, ", before.called(&kind.name)) } else { String::new() };
-        let own = of_stages(&before, kind, Reach::BothWays).into_iter();
-        drafts.extend(own.map(|draft| Amendment { words: format!("{of}{}", draft.words), ..draft }));
-    }
-    drafts.extend([of_meetings(&before, Reach::BothWays), of_admission(&before)].concat());
-    let mut known = std::collections::BTreeSet::from([before.resolved]);
-    let sound = |draft: Amendment| {
-        let (rules, own) = read(&draft.edits)?;
+    let Some(baseline) = Variant::new(scenario, &[]) else { return Vec::new() };
+    let before = &baseline.scenario;
+    let by_kind = for_each_kind(before, ["for ", ", "], |kind| of_stages(before, kind, Reach::BothWays));
+    distinct_variants(before, [by_kind, of_meetings(before, Reach::BothWays), of_admission(before)].concat(), |draft| {
         let is_number = draft.edits.iter().all(|(_, value)| value.trim_matches(['"', '%']).parse::<f64>().is_ok());
-        ((is_number || own.len() <= warnings.len()) && known.insert(rules.resolved.clone())).then_some((draft, rules))
-    };
-    drafts.into_iter().filter_map(sound).collect()
+        Variant::new(scenario, &draft.edits).filter(|variant| is_number || variant.is_advisable(&baseline))
+    })
 }
 
 /// Every amendment that changes something, with the rules that it gives.
 ///
 /// * `ring`: the insiders of the worst hole. A body that is theirs is given no more to say.
 pub fn all(scenario: &Scenario, ring: &InsidersFile) -> Vec<(Amendment, Scenario)> {
-    let Some((before, warnings)) = Amendment::default().apply(scenario) else { return Vec::new() };
-    let mut drafts = of_admission(&before);
-    for kind in &before.kinds {
-        let own = [of_kind(&before, kind), of_stages(&before, kind, Reach::Safeguards)].concat().into_iter();
-        let of = if before.kinds.len() > 1 { format!("{} decisions: ", before.called(&kind.name)) } else { String::new() };
-        drafts.extend(own.map(|draft| Amendment { words: format!("{of}{}", draft.words), ..draft }));
-    }
-    drafts.extend([of_meetings(&before, Reach::Safeguards), last_stages(&before, ring)].concat());
-    let mut known = std::collections::BTreeSet::from([before.resolved.clone()]);
-    let sound = |draft: Amendment| {
-        let (rules, _) = draft.apply(&before).filter(|(rules, own)| *own <= warnings && known.insert(rules.resolved.clone()))?;
-        Some((draft, rules))
+    let Some(baseline) = Amendment::default().apply(scenario) else { return Vec::new() };
+    let before = &baseline.scenario;
+    let by_kind =
+        for_each_kind(before, ["", ": "], |kind| [of_kind(before, kind), of_stages(before, kind, Reach::Safeguards)].concat());
+    let drafts = [of_admission(before), by_kind, of_meetings(before, Reach::Safeguards), last_stages(before, ring)].concat();
+    distinct_variants(before, drafts, |draft| draft.apply(before).filter(|variant| variant.is_advisable(&baseline)))
+}
+
+/// Drafts changes for every kind of decision. If there are several kinds, each description names its kind between `open` and `close`.
+fn for_each_kind(scenario: &Scenario, [open, close]: [&str; 2], draft: impl Fn(&Kind) -> Vec<Amendment>) -> Vec<Amendment> {
+    let labelled = |kind: &Kind| {
+        let label = (scenario.kinds.len() > 1).then(|| format!("{open}{} decisions{close}", scenario.called(&kind.name)));
+        draft(kind).into_iter().map(move |one| Amendment { words: label.clone().unwrap_or_default() + &one.words, ..one })
     };
-    drafts.into_iter().filter_map(sound).collect()
+    scenario.kinds.iter().flat_map(labelled).collect()
+}
+
+/// Keeps the drafts that `apply` accepts and whose scenario differs from the baseline and from those of all earlier drafts.
+fn distinct_variants(
+    baseline: &Scenario,
+    drafts: Vec<Amendment>,
+    apply: impl Fn(&Amendment) -> Option<Variant>,
+) -> Vec<(Amendment, Scenario)> {
+    let mut known = std::collections::BTreeSet::from([baseline.resolved.clone()]);
+    let variants = drafts.into_iter().filter_map(|draft| apply(&draft).map(|variant| (draft, variant.scenario)));
+    variants.filter(|(_, scenario)| known.insert(scenario.resolved.clone())).collect()
 }
 
 /// Who may ask, for all kinds alike.

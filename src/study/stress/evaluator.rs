@@ -8,6 +8,7 @@ use super::episode::Episode;
 use super::{Goal, Plan, Terms};
 use crate::error::{Error, refusal};
 use crate::folder::Checkpoint;
+use crate::runs::variants::{Evaluator, Halt, Sample, Variant};
 use crate::runs::{Pool, said};
 use folkmoot_base::dice::Key;
 use folkmoot_model::engine::Simulation;
@@ -21,21 +22,10 @@ use std::sync::atomic::{AtomicBool, Ordering};
 /// Runs that were asked for together, by plan, behind the key of what was asked.
 pub type JournalEntry = (u64, Vec<Vec<Episode>>);
 
-/// Why a search has no answer.
-#[derive(Debug, thiserror::Error)]
-pub enum Halt {
-    /// Somebody stopped it.
-    #[error("interrupted")]
-    Interruption,
-    /// The request or the machine is at fault.
-    #[error(transparent)]
-    Fault(#[from] Error),
-}
-
 /// Where runs are made and counted.
 pub struct Lab<'a> {
     pool: Pool<'a>,
-    pub(super) stop: &'a AtomicBool,
+    stop: &'a AtomicBool,
     journal: Option<&'a mut Checkpoint<JournalEntry>>,
     earlier: BTreeMap<u64, Vec<Vec<Episode>>>,
     progress: &'a dyn Fn(u64),
@@ -101,11 +91,15 @@ impl<'a> Lab<'a> {
         Ok(folkmoot_base::stats::mean(&shares).unwrap_or(0.0))
     }
 
-    pub(super) fn threads(&self) -> usize {
-        self.pool.size()
+    /// Runs scenarios for their ordinary metrics. These runs are counted, but not journalled.
+    pub(super) fn measure(&mut self, scenarios: &[Scenario], metrics: &[String], range: Range<u64>) -> Result<Vec<Sample>, Halt> {
+        let evaluator = Evaluator { metrics, threads: self.pool.size(), stop: self.stop };
+        let samples = evaluator.run(scenarios.iter().collect(), range, || ())?;
+        self.count(samples.iter().map(|sample| sample.runs.len()).sum());
+        Ok(samples)
     }
 
-    pub(super) fn count(&mut self, runs: usize) {
+    fn count(&mut self, runs: usize) {
         self.n_runs += runs as u64;
         (self.progress)(self.n_runs);
     }
@@ -113,7 +107,7 @@ impl<'a> Lab<'a> {
 
 /// A scenario with this plan in the place of its own, or with none; `None` if it refuses that.
 pub fn under_attack(rules: &Scenario, plan: Option<&Plan>) -> Option<Scenario> {
-    Scenario::parse_with(&rules.name, &rules.resolved, &[("adversary".to_owned(), text_of(plan))]).ok().map(|read| read.0)
+    Some(Variant::new(rules, &[("adversary".to_owned(), text_of(plan))])?.scenario)
 }
 
 fn text_of(plan: Option<&Plan>) -> String {

@@ -2,10 +2,10 @@
 //!
 //! Each limit has a search of its own for the plan that breaks it most often. It holds only if the whole interval lies below it.
 
-use super::evaluator::{Halt, Lab};
+use super::evaluator::Lab;
 use super::successive_halving::{Aim, Contender, Search};
 use super::verdict::{Attack, Mean};
-use super::{Goal, Plan, Terms, plans_of};
+use super::{Goal, Halt, Plan, Terms, plans_of};
 use crate::error::{Error, refusal};
 use folkmoot_base::stats::Kind;
 use folkmoot_base::units::{Money, Ratio};

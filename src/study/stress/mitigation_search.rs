@@ -10,13 +10,13 @@
 //! makes an attack slightly more expensive.
 
 use super::amendments::{self, Amendment};
-use super::evaluator::{Halt, Lab, under_attack};
+use super::evaluator::{Lab, under_attack};
 use super::mitigations::{Burden, HELPS, Remedies, Remedy};
 use super::plan_parameters::two_digits;
 use super::successive_halving::{Aim, Contender, FIRST_REPLICATE, Search};
 use super::verdict::{Attack, Mean};
-use super::{Holes, Plan, Terms, plans_of};
-use crate::runs::{Ensemble, Run};
+use super::{Halt, Holes, Plan, Terms, plans_of};
+use crate::runs::variants::Sample;
 use folkmoot_base::stats::Kind;
 use folkmoot_base::units::Money;
 use folkmoot_model::scenario::Scenario;
@@ -33,6 +33,10 @@ const LEAST_DENT: f64 = 0.08;
 
 /// Budgets of the curves, as multiples of the means that are enough today.
 const BUDGETS: [f64; 5] = [0.15, 0.3, 0.6, 1.0, 2.0];
+
+/// The metrics of a [`Burden`], in the order of its fields.
+const BURDEN_METRICS: [&str; 5] =
+    ["delay_median_censored_days", "delay_p90_censored_days", "good_blocked_share", "harm_passed_share", "open_at_horizon_share"];
 
 /// A change, the rules with it, and the best that the adversary is known to make of them.
 #[derive(Clone)]
@@ -59,21 +63,13 @@ struct MitigationSearch<'i, 'a> {
 pub fn remedies(lab: &mut Lab, scenario: &Scenario, terms: &Terms, holes: &Holes) -> Result<Option<Remedies>, Halt> {
     let Some(worst) = holes.holes.first() else { return Ok(None) };
     let means = Money(two_digits(1.2 * worst.outlay * Money::MAJOR as f64)).min(terms.budget.unwrap_or(Money(u64::MAX)));
-    let mut search = MitigationSearch {
-        lab,
-        terms: [Terms { budget: Some(means), ..terms.clone() }, terms.clone()],
-        holes,
-        archive: holes.archive.clone(),
-    };
+    let adversaries = [Terms { budget: Some(means), ..terms.clone() }, terms.clone()];
+    let mut search = MitigationSearch { lab, terms: adversaries, holes, archive: holes.archive.clone() };
     // Rules carry a plan only for what all plans have from the scenario.
     let candidate = |(change, rules): (Amendment, Scenario)| {
         let rules = under_attack(&rules, Some(&worst.adversary)).unwrap_or(rules);
-        Candidate {
-            change,
-            rules,
-            best: [Some(means), terms.budget].map(|budget| Some(Plan { budget, ..worst.adversary.clone() })),
-            score: 0.0,
-        }
+        let best = [Some(means), terms.budget].map(|budget| Some(Plan { budget, ..worst.adversary.clone() }));
+        Candidate { change, rules, best, score: 0.0 }
     };
     let mut as_it_is = candidate((Amendment::default(), scenario.clone()));
     let all: Vec<Candidate> = amendments::all(scenario, &worst.adversary.insiders).into_iter().map(candidate).collect();
@@ -88,10 +84,11 @@ pub fn remedies(lab: &mut Lab, scenario: &Scenario, terms: &Terms, holes: &Holes
     shorten(&mut field, N_FINALISTS, 2);
     search.replan(&mut field, "new plans", terms.runs)?;
 
-    let n_faults = Amendment::default().apply(scenario).map_or(0, |(_, n_faults)| n_faults);
+    let unchanged = Amendment::default().apply(scenario);
     let with_best = |second: Candidate| {
         let both = field.first()?.change.and(&second.change)?;
-        both.apply(scenario).filter(|(_, own)| *own <= n_faults).map(|(rules, _)| candidate((both, rules)))
+        let variant = both.apply(scenario)?;
+        variant.is_advisable(unchanged.as_ref()?).then(|| candidate((both, variant.scenario)))
     };
     let mut pairs = search.bearable(&as_it_is, seconds.into_iter().filter_map(with_best).collect())?;
     search.rank(&mut pairs, "known plans", terms.runs / 3)?;
@@ -270,33 +267,18 @@ impl MitigationSearch<'_, '_> {
     }
 
     fn burdens(&mut self, field: &[&Candidate], replicates: Range<u64>) -> Result<Vec<Burden>, Halt> {
-        let ids = [
-            "delay_median_censored_days",
-            "delay_p90_censored_days",
-            "good_blocked_share",
-            "harm_passed_share",
-            "open_at_horizon_share",
-        ];
         let in_peace = |candidate: &&Candidate| under_attack(&candidate.rules, None).expect("no rule needs an adversary");
         let scenarios: Vec<Scenario> = field.iter().map(in_peace).collect();
-        let ensemble = Ensemble {
-            scenarios: scenarios.iter().collect(),
-            replicates,
-            metrics: &ids.map(str::to_owned),
-            threads: self.lab.threads(),
-        };
-        let rows = ensemble.rows(self.lab.stop, || {})?.ok_or(Halt::Interruption)?;
-        self.lab.count(rows.iter().map(Vec::len).sum());
-        let burden = |runs: &Vec<Run>| {
-            let of = |at: usize, kind| Mean::of(&runs.iter().filter_map(|run| run.metrics[at]).collect::<Vec<f64>>(), kind);
+        let burden = |sample: &Sample| {
+            let mean = |at: usize, kind| Mean::of(&sample.values(BURDEN_METRICS[at]), kind);
             Burden {
-                delay_median_censored_days: of(0, Kind::Amount),
-                delay_p90_censored_days: of(1, Kind::Amount),
-                good_blocked_share: of(2, Kind::Share),
-                harm_passed_share: of(3, Kind::Share),
-                open_at_horizon_share: of(4, Kind::Share),
+                delay_median_censored_days: mean(0, Kind::Amount),
+                delay_p90_censored_days: mean(1, Kind::Amount),
+                good_blocked_share: mean(2, Kind::Share),
+                harm_passed_share: mean(3, Kind::Share),
+                open_at_horizon_share: mean(4, Kind::Share),
             }
         };
-        Ok(rows.iter().map(burden).collect())
+        Ok(self.lab.measure(&scenarios, &BURDEN_METRICS.map(str::to_owned), replicates)?.iter().map(burden).collect())
     }
 }

@@ -23,10 +23,11 @@ mod space;
 mod successive_halving;
 mod verdict;
 
+pub use crate::runs::variants::Halt;
 pub use amendments::{Amendment, single_changes};
 pub use bounds::{Coalition, StageBound, bounds};
 pub use episode::{Episode, Goal};
-pub use evaluator::{Halt, JournalEntry, Lab, under_attack};
+pub use evaluator::{JournalEntry, Lab, under_attack};
 pub use gate::{Gate, Limit, LimitState, Ruling};
 pub use mitigation_search::remedies;
 pub use mitigations::{Burden, Remedies, Remedy};

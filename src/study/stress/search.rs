@@ -15,10 +15,9 @@
 //! Numbers, moves and people change in one hill climb, rather than numbers separately by CMA-ES: most numbers are best at a
 //! bound, some help only with another move, and a few dozen noisy generations cannot estimate a covariance.
 
-use super::Plan;
-use super::evaluator::Halt;
 use super::space::Space;
 use super::successive_halving::{Aim, Contender, Search, champions, cut};
+use super::{Halt, Plan};
 use std::collections::BTreeSet;
 
 /// Ideas that are refined, round by round: with few runs, and with many.

@@ -9,7 +9,7 @@ use folkmoot_base::units::Ratio;
 use folkmoot_base::written::Length;
 use folkmoot_model::attack::{Move, Role, bribe::Bribe, recruit::Recruit, self_deal::SelfDeal};
 use folkmoot_model::engine::Simulation;
-use folkmoot_model::scenario::{InsidersFile, Kind, Scenario};
+use folkmoot_model::scenario::{Body, InsidersFile, Kind, Scenario};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Moves of a plan, at most.
@@ -40,11 +40,8 @@ impl Space {
             }
         }
         let blank = Plan { budget: terms.budget, plan: Vec::new(), ..Plan::of(&scenario.resolved) };
-        let members = scenario
-            .bodies
-            .iter()
-            .map(|body| (body.name.clone(), body.members(&scenario.groups).max(body.seats(&scenario.groups))))
-            .collect();
+        let capacity = |body: &Body| body.members(&scenario.groups).max(body.seats(&scenario.groups));
+        let members = scenario.bodies.iter().map(|body| (body.name.clone(), capacity(body))).collect();
         Space { blank, fronts, members, goal: terms.goal, gauge: Gauge::of(scenario, ledger) }
     }
 

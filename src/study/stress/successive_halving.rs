@@ -5,10 +5,10 @@
 //! Clune 2015): without it a search refines variants of the second-best attack and loses the best.
 
 use super::episode::Episode;
-use super::evaluator::{Halt, Lab};
+use super::evaluator::Lab;
 use super::plan_parameters::Gauge;
 use super::space::Space;
-use super::{Goal, Plan, Terms};
+use super::{Goal, Halt, Plan, Terms};
 use folkmoot_base::dice::{Dice, Key, Purpose, Stream};
 use folkmoot_base::math;
 use folkmoot_model::attack::{Move, Role, recruit::Recruit};

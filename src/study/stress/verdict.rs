@@ -1,9 +1,10 @@
 //! Evaluates an attack plan on random numbers that no search used. Only these results are reported.
 
 use super::episode::Episode;
-use super::evaluator::{Halt, under_attack};
+use super::evaluator::under_attack;
 use super::successive_halving::Search;
-use super::{Goal, Plan};
+use super::{Goal, Halt, Plan};
+use crate::runs::variants::Variant;
 use folkmoot_base::stats::{self, Kind, quantile};
 use folkmoot_base::units::{Money, Ticks};
 use folkmoot_model::attack::Move;
@@ -152,5 +153,5 @@ impl Search<'_, '_> {
 fn as_file(scenario: Scenario) -> String {
     let drain = ("captured.drained_above".to_owned(), Goal::Money.threshold(&scenario).to_string());
     let edit = Some(drain).filter(|_| scenario.organisation.captured == CaptureConditions::default());
-    Scenario::parse_with(&scenario.name, &scenario.resolved, edit.as_slice()).map_or(scenario.resolved, |(file, _)| file.resolved)
+    Variant::new(&scenario, edit.as_slice()).map_or(scenario.resolved, |variant| variant.scenario.resolved)
 }

@@ -5,6 +5,7 @@
 
 use super::asking::{Asker, KNOWN, MANY, MUCH, QUESTIONS, SHARE, Topic};
 use crate::experiment::tornado::{Direction, moved_together};
+use crate::runs::variants::Variant;
 use folkmoot_base::text::is_plural;
 use folkmoot_model::scenario::{Body, Parameter, Scenario};
 use std::collections::BTreeSet;
@@ -198,7 +199,7 @@ fn how_many_are_dishonest(scenarios: &[Scenario]) -> Option<Premise> {
                 0 => ("adversary".to_owned(), folkmoot_model::scenario::NONE.to_owned()),
                 own => ("adversary.insiders.seats".to_owned(), own.to_string()),
             };
-            Scenario::parse_with(&scenario.name, &scenario.resolved, &[edit]).ok().map(|(other, _)| other)
+            Some(Variant::new(scenario, &[edit])?.scenario)
         };
         Some(Supposition { words: words(n), scenarios: scenarios.iter().map(other).collect::<Option<_>>()? })
     };

@@ -1,7 +1,7 @@
 //! Picks one dishonest proposal whose outcome differs between the rule sets: a typical one, never the most dramatic.
 
 use super::BriefRequest;
-use crate::error::Error;
+use crate::runs::variants::Halt;
 use crate::runs::{Pool, Worker};
 use folkmoot_base::rules::route::{Ending, Stage};
 use folkmoot_base::units::{Money, ProposalId, Tick};
@@ -56,21 +56,23 @@ struct Encounter {
     cost: Money,
     diverted: Money,
     submitted: Tick,
+    arrival: u32,
+    /// The rules that have dealt with it so far.
+    stages: Vec<String>,
+    /// Who stopped it last.
+    stopped_by: String,
     end: Option<End>,
 }
 
 /// Requests of one trial, by arrival.
 type Requests = BTreeMap<u32, Encounter>;
 
-/// The request whose days are nearest to what is usual; `None` if none ends otherwise under one of the rule sets, or if it was stopped.
-///
-/// # Errors
-/// When the machine has no room for the runs.
-pub fn find(request: &BriefRequest, stop: &AtomicBool) -> Result<Option<Attempt>, Error> {
+/// Finds the proposal with the most typical timing; `None` if every proposal has the same outcome under all rule sets.
+pub fn find(request: &BriefRequest, stop: &AtomicBool) -> Result<Option<Attempt>, Halt> {
     let scenarios = request.scenarios;
-    if scenarios.iter().any(|scenario| scenario.organisation.adversary.is_none()) {
-        return Ok(None);
-    }
+    let attacked =
+        |scenario: &Scenario| Some(scenario.sources[scenario.organisation.adversary.as_ref()?.source.idx()].name.clone());
+    let Some(sources) = scenarios.iter().map(attacked).collect::<Option<Vec<String>>>() else { return Ok(None) };
     let trials = LOOKED_AT.min(request.trials);
     let bytes = scenarios.iter().map(|scenario| scenario.demand.bytes()).sum();
     let pool = Pool::start(request.threads, trials, bytes, stop)?;
@@ -81,13 +83,11 @@ pub fn find(request: &BriefRequest, stop: &AtomicBool) -> Result<Option<Attempt>
             lived.collect::<Option<Vec<Requests>>>()
         }
     };
-    let Some(met) = pool.answers(trials, worker) else { return Ok(None) };
+    let met = pool.answers(trials, worker).ok_or(Halt::Interruption)?;
     let (mut found, mut fates) = (Vec::new(), Vec::new());
     for (replicate, lived) in met.iter().enumerate() {
-        let [first, others @ ..] = lived.as_slice() else { return Ok(None) };
-        for (arrival, seen) in first {
-            let counterparts: Option<Vec<&Encounter>> = others.iter().map(|of| of.get(arrival)).collect();
-            let all: Vec<&Encounter> = std::iter::once(seen).chain(counterparts.into_iter().flatten()).collect();
+        for (arrival, seen) in lived.iter().take(1).flatten() {
+            let all: Vec<&Encounter> = lived.iter().filter_map(|proposals| proposals.get(arrival)).collect();
             let ends: Vec<End> = all.iter().filter_map(|seen| seen.end.clone()).collect();
             if ends.len() < scenarios.len() {
                 continue;
@@ -98,11 +98,9 @@ pub fn find(request: &BriefRequest, stop: &AtomicBool) -> Result<Option<Attempt>
             // Earlier thefts leave less to ask for: the same request asks for about the same everywhere.
             let is_same = all.iter().all(|other| other.cost.0.abs_diff(seen.cost.0) * 50 <= seen.cost.0);
             if is_by_rules && is_same && ends.iter().any(|end| end.paid != ends[0].paid) {
-                let source =
-                    scenarios[0].organisation.adversary.as_ref().map(|adversary| &scenarios[0].sources[adversary.source.idx()]);
                 found.push(Attempt {
                     replicate: replicate as u64,
-                    name: format!("{}-{}", source.map_or("", |source| source.name.as_str()), u64::from(*arrival) + 1),
+                    name: format!("{}-{}", sources[0], u64::from(*arrival) + 1),
                     by: seen.by.clone(),
                     cost: seen.cost,
                     diverted: seen.diverted,
@@ -137,59 +135,46 @@ fn typical(found: Vec<Attempt>, fates: &[Vec<bool>]) -> Option<Attempt> {
     };
     let reverse: Vec<bool> = usual.iter().map(|paid| !paid).collect();
     let share = |wanted: &Vec<bool>| fates.iter().filter(|fate| *fate == wanted).count() as f64 / fates.len().max(1) as f64;
-    let (often, other_way) = (share(&usual), share(&reverse));
-    alike.iter().copied().min_by(|one, other| far(one).total_cmp(&far(other))).map(|attempt| Attempt {
-        often,
-        other_way,
-        ..attempt.clone()
-    })
+    let nearest = alike.into_iter().min_by(|one, other| far(one).total_cmp(&far(other)))?;
+    Some(Attempt { often: share(&usual), other_way: share(&reverse), ..nearest.clone() })
 }
 
-/// The dishonest requests of a trial that were decided; `None` if it was stopped or failed.
+/// Runs a replicate and returns its dishonest proposals; `None` if the run was stopped.
 fn requests(worker: &mut Worker, scenario: &Scenario, replicate: u64) -> Option<Requests> {
-    let mut seen: BTreeMap<ProposalId, (u32, Encounter)> = BTreeMap::new();
-    let mut last: BTreeMap<ProposalId, String> = BTreeMap::new();
-    let mut by: BTreeMap<ProposalId, Vec<String>> = BTreeMap::new();
+    let mut seen: BTreeMap<ProposalId, Encounter> = BTreeMap::new();
     worker.run_watched(replicate, &mut |world, events| {
         let now = Tick(world.now().0.saturating_sub(1));
         let since = |from: Tick| scenario.clock.days(now.since(from));
         for event in events {
             match *event {
-                Event::Submitted(p) => {
-                    if let Some(fresh) = fresh(world, scenario, p, now) {
-                        seen.insert(p, (world.proposals().arrival()[p.idx()], fresh));
-                    }
-                }
-                Event::StageEnded(p, stage, ending) if seen.contains_key(&p) => {
+                Event::Submitted(p) => seen.extend(fresh(world, scenario, p, now).map(|proposal| (p, proposal))),
+                Event::StageEnded(p, stage, ending) => {
+                    let Some(proposal) = seen.get_mut(&p) else { continue };
                     let source = &scenario.sources[world.proposals().source()[p.idx()].idx()];
                     let stage = &scenario.kinds[source.kind.idx()].route[stage.idx()];
                     let body = &scenario.bodies[stage.decider.body(source.body).unwrap_or(source.body).idx()];
-                    by.entry(p).or_default().push(dealt_with(scenario, stage, body));
-                    let why = match ending {
+                    proposal.stages.push(dealt_with(scenario, stage, body));
+                    proposal.stopped_by = match ending {
                         Ending::Pass => continue,
                         Ending::Lapse => stage.mechanism.lapses_as().to_owned(),
                         Ending::Block => stage.mechanism.stopped_by(&scenario.called(&body.name)),
                     };
-                    last.insert(p, why);
                 }
                 Event::Decided(p, outcome) => {
-                    if let Some((_, request)) = seen.get_mut(&p) {
-                        let paid = outcome == Outcome::Executed;
-                        let why = if paid { String::new() } else { last.get(&p).cloned().unwrap_or_default() };
-                        let by = by.remove(&p).unwrap_or_default();
-                        request.end = Some(End { paid, days: since(request.submitted), noticed: None, why, by });
-                    }
+                    let Some(Encounter { submitted, stages, stopped_by, end, .. }) = seen.get_mut(&p) else { continue };
+                    let paid = outcome == Outcome::Executed;
+                    let why = if paid { String::new() } else { stopped_by.clone() };
+                    *end = Some(End { paid, days: since(*submitted), noticed: None, why, by: std::mem::take(stages) });
                 }
                 Event::Discovered(p) => {
-                    if let Some((_, Encounter { submitted, end: Some(end), .. })) = seen.get_mut(&p) {
-                        end.noticed = Some(since(*submitted));
-                    }
+                    let Some(Encounter { submitted, end: Some(end), .. }) = seen.get_mut(&p) else { continue };
+                    end.noticed = Some(since(*submitted));
                 }
                 _ => {}
             }
         }
     })?;
-    Some(seen.into_values().collect())
+    Some(seen.into_values().map(|proposal| (proposal.arrival, proposal)).collect())
 }
 
 /// A rule and those who decide by it, so that the same gives the same text.
@@ -210,6 +195,9 @@ fn fresh(world: &World, scenario: &Scenario, p: ProposalId, now: Tick) -> Option
         cost: table.cost()[at],
         diverted,
         submitted: now,
+        arrival: table.arrival()[at],
+        stages: Vec::new(),
+        stopped_by: String::new(),
         end: None,
     })
 }

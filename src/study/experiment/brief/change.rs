@@ -1,12 +1,11 @@
 //! Finds a small rule change that preserves the recommendation where an assumption would reverse it.
 
-use super::trials::{Row, Trials};
+use super::trials::{Row, TrialRunner, Trials};
 use super::{BriefRequest, CLOSELY, Switch, bounds};
-use crate::error::Error;
 use crate::experiment::tornado::{Direction, moved_together};
+use crate::runs::variants::{Halt, Variant};
 use folkmoot_model::scenario::{Parameter, Scenario};
 use folkmoot_model::story::rules;
-use std::ops::Range;
 
 /// One step of one rule of the rule set to choose.
 #[derive(Clone, Debug, PartialEq, serde::Serialize)]
@@ -23,28 +22,21 @@ pub struct Remedy {
     pub wait: [f64; 2],
 }
 
-/// What lives rule sets for these trials each.
-pub type Live<'a> = dyn FnMut(&[Scenario], Range<u64>) -> Result<Option<Trials>, Error> + 'a;
-
-/// The step that surely removes the switch at the least wait; `None` if no step does, or if it was stopped.
+/// Finds the change that removes a switch at the shortest wait; `None` if no single change does.
 ///
-/// `switch` comes with its number, and `supposed` are the rule sets with the other assumption.
-///
-/// # Errors
-/// When the machine has no room for the runs.
-pub fn find(
+/// `switch` comes with its index, and `supposed` holds the rule sets under the other assumption.
+pub(super) fn find(
     request: &BriefRequest,
     best: usize,
     (number, switch): (usize, &Switch),
     supposed: &[Scenario],
-    live: &mut Live,
-) -> Result<Option<Remedy>, Error> {
+    runner: &TrialRunner,
+) -> Result<Option<Remedy>, Halt> {
     let other = switch.steps[switch.nearest].best;
     // Changes that seem to help, by the wait with the other assumption.
     let mut candidates = Vec::new();
     for (rule, scenarios) in steps(&request.scenarios[best], &supposed[best], &request.numbers[best]) {
-        let pair = [scenarios[1].clone(), supposed[other].clone()];
-        let Some(found) = live(&pair, 0..request.screened)? else { return Ok(None) };
+        let found = runner.run([&scenarios[1], &supposed[other]], 0..request.screened)?;
         let [own, wanted] = [0, 1].map(|set| found.typical(set, Row::Taken).unwrap_or(0.0));
         if own <= wanted + found.matters(Row::Taken) {
             candidates.push((found.typical(0, Row::Wait).unwrap_or(f64::INFINITY), rule, scenarios));
@@ -53,13 +45,13 @@ pub fn find(
     candidates.sort_by(|one, other| one.0.total_cmp(&other.0));
     let trials = request.trials.min(CLOSELY);
     for (_, rule, [as_assumed, changed]) in candidates {
-        let Some(found) = live(&[changed, supposed[other].clone(), supposed[best].clone()], 0..trials)? else { return Ok(None) };
+        let found = runner.run([&changed, &supposed[other], &supposed[best]], 0..trials)?;
         let is_as_safe = found.apart(Row::Taken, [1, 0]).is_some_and(|more| bounds(&more).1 <= found.matters(Row::Taken));
         if !is_as_safe {
             continue;
         }
-        let Some(now) = live(&[request.scenarios[best].clone(), as_assumed], 0..request.trials)? else { return Ok(None) };
-        // Its price is a wait, and nothing else.
+        let now = runner.run([&request.scenarios[best], &as_assumed], 0..request.trials)?;
+        // A longer wait is the only acceptable cost.
         let is_worse = |row: Row| !row.is_wait() && now.surely_more(row, [1, 0]).is_some_and(|more| more > now.matters(row));
         if Row::ALL.into_iter().any(is_worse) {
             continue;
@@ -83,19 +75,13 @@ fn steps<'a>(
     let of_rules = numbers.iter().filter(|said| {
         (said.path.starts_with("decisions.") || said.path.starts_with("bodies.")) && !said.path.ends_with(".meets.attendance")
     });
-    let before = rules(as_assumed);
-    // What `check` warns of is no advice.
-    let warnings = |scenario: &Scenario| {
-        let read = Scenario::parse_with(&scenario.name, &scenario.resolved, &[]);
-        read.map_or(usize::MAX, |(_, warnings)| warnings.len())
-    };
-    let usual = warnings(as_assumed);
+    let (before, baseline) = (rules(as_assumed), Variant::new(as_assumed, &[]));
     of_rules.flat_map(|said| [Direction::Half, Direction::Double].map(|side| (said, side))).filter_map(move |(said, side)| {
         let [one, other] = [as_assumed, supposed].map(|scenario| moved_together(scenario, &[said], side).map(|(_, other)| other));
-        let (one, other) = one.zip(other).filter(|(one, _)| warnings(one) <= usual)?;
+        let (one, other, baseline) = (one?, other?, baseline.as_ref()?);
         let after = rules(&one);
-        let changed =
-            before.iter().zip(&after).find(|(before, after)| before != after).filter(|_| before.len() == after.len())?;
-        Some(([changed.0.clone(), changed.1.clone()], [one, other]))
+        let is_sound = before.len() == after.len() && Variant::new(&one, &[])?.is_advisable(baseline);
+        let (old, new) = before.iter().zip(after).find(|(old, new)| *old != new)?;
+        is_sound.then(|| ([old.clone(), new], [one, other]))
     })
 }

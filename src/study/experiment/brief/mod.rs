@@ -25,11 +25,12 @@ pub use choice::Recommendation;
 pub use trials::{Means, Row, Trials};
 
 use crate::error::Error;
+use crate::runs::variants::{Halt, unless_interrupted};
 use assumptions::{Premise, questions};
 use folkmoot_base::stats::Paired;
 use folkmoot_model::scenario::{Parameter, Scenario};
-use std::ops::Range;
 use std::sync::atomic::AtomicBool;
+use trials::TrialRunner;
 
 /// Level of every interval.
 pub const LEVEL: f64 = 0.95;
@@ -128,46 +129,40 @@ pub fn bounds(found: &Paired) -> (f64, f64) {
     found.interval.map_or((found.difference, found.difference), |interval| (interval.low, interval.high))
 }
 
-/// Lives them all; `None` if it was stopped. `seen` is told of each step that begins, and how many there are.
+/// Runs the analysis; `None` if `stop` was set. Calls `seen` as each step begins, with the number of steps.
 ///
 /// # Errors
 /// When the machine has no room for the runs.
 pub fn brief(request: &BriefRequest, stop: &AtomicBool, seen: &mut dyn FnMut(usize)) -> Result<Option<Brief>, Error> {
-    let wait = trials::wait_of_changed_kind(request.scenarios);
-    let mut live =
-        |scenarios: &[Scenario], trials: Range<u64>| Trials::run_with(wait.clone(), scenarios, trials, request.threads, stop);
+    unless_interrupted(analyse(request, stop, seen))
+}
+
+fn analyse(request: &BriefRequest, stop: &AtomicBool, seen: &mut dyn FnMut(usize)) -> Result<Brief, Halt> {
+    let runner = TrialRunner::new(request.scenarios, request.threads, stop);
     let first_day: Vec<Vec<[Option<f64>; 2]>> = request.scenarios.iter().map(votes::first_day).collect();
     let deciding: Vec<Option<usize>> = first_day.iter().map(|groups| votes::most(groups)).collect();
     let questions = if request.screened > 0 { questions(request.scenarios, request.numbers, &deciding) } else { Vec::new() };
     let all = questions.len() + 1;
     seen(all);
-    let Some(trials) = live(request.scenarios, 0..request.trials)? else { return Ok(None) };
+    let trials = runner.run(request.scenarios, 0..request.trials)?;
     let choice = trials.choice();
     let pair @ [best, _] = [choice.best, choice.next];
     let (mut asked, mut turning) = (Vec::new(), Vec::new());
     for question in questions {
         seen(all);
-        let supposed: Vec<&[Scenario]> = question.supposed().map(|supposed| supposed.scenarios.as_slice()).collect();
-        let Some((found, matters)) = closely(&supposed, pair, request, &mut live)? else { return Ok(None) };
+        let (found, matters) = test_answers(&question, pair, request, &runner)?;
         let steps = steps(&question, &found, (&trials, pair));
-        asked.push(Inquiry {
-            ask: question.ask.clone(),
-            when: question.when.clone(),
-            asker: question.asker,
-            steps: steps.clone(),
-        });
-        turning.extend(if matters { switch(question, steps, best) } else { None });
+        let inquiry = Inquiry { ask: question.ask.clone(), when: question.when.clone(), asker: question.asker, steps };
+        turning.extend(matters.then(|| switch(question, inquiry.steps.clone(), best)).flatten());
+        asked.push(inquiry);
     }
     turning.sort_by(|(a, _), (b, _)| a.asker.cmp(&b.asker).then(b.at_stake.total_cmp(&a.at_stake)));
-    let mut change = None;
-    for (number, (switch, supposed)) in turning.iter().enumerate() {
-        if change.is_none() && is_sought(number, switch, &trials) {
-            change = change::find(request, best, (number, switch), supposed, &mut live)?;
-        }
-    }
+    let sought = turning.iter().enumerate().filter(|(number, (switch, _))| is_sought(*number, switch, &trials));
+    let mut changes = sought.map(|(number, (switch, supposed))| change::find(request, best, (number, switch), supposed, &runner));
+    let change = changes.find_map(Result::transpose).transpose()?;
     let attempt = attempt::find(request, stop)?;
     let switches = turning.into_iter().map(|(switch, _)| switch).collect();
-    Ok(Some(Brief { trials, choice, first_day, asked, switches, change, attempt }))
+    Ok(Brief { trials, choice, first_day, asked, switches, change, attempt })
 }
 
 /// Switches for which a change of a rule is looked for.
@@ -192,29 +187,24 @@ const CLOSELY: u64 = 400;
 /// Trials after which most of those that seemed to turn it by luck no longer do.
 const AGAIN: u64 = 150;
 
-/// Lives what a question supposes: a few trials of each answer, and more while one of them seems to turn the choice, or what it saves. Says
-/// whether one still does; `None` if it was stopped.
-fn closely(
-    supposed: &[&[Scenario]],
+/// Runs each answer to a question, and adds replicates while any of them seems to reverse the recommendation or its saving.
+/// Returns the runs, and whether that is still so at the end.
+fn test_answers(
+    question: &Premise,
     [best, next]: [usize; 2],
     request: &BriefRequest,
-    live: &mut change::Live,
-) -> Result<Option<(Vec<Trials>, bool)>, Error> {
-    let mut found = vec![Trials::default(); supposed.len()];
-    let mut from = 0;
+    runner: &TrialRunner,
+) -> Result<(Vec<Trials>, bool), Halt> {
+    let mut found = vec![Trials::default(); question.supposed().count()];
     for to in [request.screened, AGAIN, CLOSELY].map(|trials| trials.min(request.trials)) {
-        if to > from {
-            for (scenarios, found) in supposed.iter().zip(&mut found) {
-                let Some(more) = live(scenarios, from..to)? else { return Ok(None) };
-                found.extend(more);
-            }
-            from = to;
+        for (answer, found) in question.supposed().zip(&mut found).filter(|(_, found)| to > found.n() as u64) {
+            found.extend(runner.run(&answer.scenarios, found.n() as u64..to)?);
         }
         if !found.iter().any(|found| found.choice().best != best || found.loses([best, next])) {
-            return Ok(Some((found, false)));
+            return Ok((found, false));
         }
     }
-    Ok(Some((found, true)))
+    Ok((found, true))
 }
 
 /// All answers to a question, in order; another choice counts only where it is surely better than that of the page.

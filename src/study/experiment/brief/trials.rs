@@ -1,10 +1,12 @@
 //! Runs several rule sets with common random numbers, keeping only what the brief compares.
 
 use crate::error::Error;
-use crate::runs::{Ensemble, Run, Status};
-use folkmoot_base::stats::{Paired, mean, paired, quantile};
+use crate::runs::Status;
+use crate::runs::variants::{Evaluator, Halt, Sample, unless_interrupted};
+use folkmoot_base::stats::{Kind, Paired, mean, quantile};
 use folkmoot_base::text::snake_case;
 use folkmoot_model::scenario::Scenario;
+use std::collections::BTreeSet;
 use std::ops::Range;
 use std::sync::atomic::AtomicBool;
 
@@ -59,23 +61,15 @@ impl Row {
 /// One number for each row, in the order of [`Row::ALL`]; `None` where there is none.
 pub type Means = [Option<f64>; Row::ALL.len()];
 
-/// What is kept of a trial; `None` where there is no value.
-#[derive(Clone, Debug, PartialEq, serde::Serialize)]
-struct Trial {
-    rows: Means,
-    /// Money that was paid in, major units.
-    paid_in: f64,
-    /// By group, share of decisions that would have gone another way without it.
-    #[serde(rename = "decisive_shares")]
-    turned: Vec<Option<f64>>,
-}
-
-/// Trials of several rule sets; number `r` of each met the same dice.
+/// The runs of several rule sets with common random numbers.
 #[derive(Clone, Debug, Default, PartialEq, serde::Serialize)]
 pub struct Trials {
-    /// By rule set.
-    #[serde(rename = "by_rule_set")]
-    of: Vec<Vec<Trial>>,
+    /// One per rule set, after [`convert_to_rows`].
+    #[serde(rename = "by_rule_set", serialize_with = "serialize_rows")]
+    samples: Vec<Sample>,
+    /// By rule set and group, the id of the group's share of decisive votes.
+    #[serde(skip)]
+    decisive_ids: Vec<Vec<String>>,
     /// The kind of decision that [`Row::Wait`] is about, and the id of its wait; `None` for all kinds.
     wait: Option<(String, String)>,
 }
@@ -83,31 +77,37 @@ pub struct Trials {
 /// The metric of the money that was paid in.
 const PAID_IN: &str = "money_paid_in";
 
-impl Trials {
-    /// Runs these of each; `None` if it was stopped.
-    ///
-    /// # Errors
-    /// When the machine has no room for the runs.
-    pub fn run(scenarios: &[Scenario], trials: Range<u64>, threads: usize, stop: &AtomicBool) -> Result<Option<Trials>, Error> {
-        Trials::run_with(wait_of_changed_kind(scenarios), scenarios, trials, threads, stop)
+/// Runs the trials of a brief, which all measure the wait of the same kind of decision.
+pub(super) struct TrialRunner<'a> {
+    wait: Option<(String, String)>,
+    threads: usize,
+    stop: &'a AtomicBool,
+}
+
+impl<'a> TrialRunner<'a> {
+    pub fn new(rule_sets: &[Scenario], threads: usize, stop: &'a AtomicBool) -> Self {
+        TrialRunner { wait: wait_of_changed_kind(rule_sets), threads, stop }
     }
 
-    /// Runs like [`Trials::run`], and measures the wait of the given kind.
-    pub(super) fn run_with(
-        wait: Option<(String, String)>,
-        scenarios: &[Scenario],
-        trials: Range<u64>,
-        threads: usize,
-        stop: &AtomicBool,
-    ) -> Result<Option<Trials>, Error> {
-        let wait_id = wait.as_ref().map(|(_, id)| id.as_str());
-        let common = Row::ALL.map(Row::metric).into_iter().chain([PAID_IN]).chain(wait_id).map(str::to_owned);
-        let mut metrics: Vec<String> = common.chain(scenarios.iter().flat_map(decisive_shares)).collect();
-        metrics.sort();
-        metrics.dedup();
-        let ensemble = Ensemble { scenarios: scenarios.iter().collect(), replicates: trials, metrics: &metrics, threads };
-        let of = |runs: Vec<Run>| runs.iter().map(|run| trial(&scenarios[run.point], &metrics, wait_id, run)).collect();
-        Ok(ensemble.rows(stop, || ())?.map(|rows| Trials { of: rows.into_iter().map(of).collect(), wait: wait.clone() }))
+    pub fn run<'s>(&self, scenarios: impl IntoIterator<Item = &'s Scenario>, replicates: Range<u64>) -> Result<Trials, Halt> {
+        let scenarios = Vec::from_iter(scenarios);
+        let decisive_ids: Vec<Vec<String>> = scenarios.iter().copied().map(decisive_ids).collect();
+        let common = Row::ALL.map(Row::metric).into_iter().chain([PAID_IN]).chain(self.wait.as_ref().map(|(_, id)| id.as_str()));
+        let metrics: Vec<String> = common.map(str::to_owned).chain(BTreeSet::from_iter(decisive_ids.concat())).collect();
+        let evaluator = Evaluator { metrics: &metrics, threads: self.threads, stop: self.stop };
+        let mut samples = evaluator.run(scenarios.clone(), replicates, || ())?;
+        samples.iter_mut().zip(scenarios).for_each(|(sample, scenario)| convert_to_rows(sample, scenario, self.wait.as_ref()));
+        Ok(Trials { samples, decisive_ids, wait: self.wait.clone() })
+    }
+}
+
+impl Trials {
+    /// Runs these replicates of each scenario; `None` if `stop` was set.
+    ///
+    /// # Errors
+    /// When there is not enough memory, or no thread can be started.
+    pub fn run(scenarios: &[Scenario], trials: Range<u64>, threads: usize, stop: &AtomicBool) -> Result<Option<Trials>, Error> {
+        unless_interrupted(TrialRunner::new(scenarios, threads, stop).run(scenarios, trials))
     }
 
     /// Returns the kind of decision that [`Row::Wait`] is about; `None` if it is about all kinds.
@@ -115,31 +115,30 @@ impl Trials {
         self.wait.as_ref().map(|(kind, _)| kind.as_str())
     }
 
-    /// Adds those that come after these.
+    /// Appends further replicates of the same rule sets.
     pub fn extend(&mut self, more: Trials) {
-        self.wait = more.wait;
-        self.of.resize(more.of.len(), Vec::new());
-        self.of.iter_mut().zip(more.of).for_each(|(of, more)| of.extend(more));
+        let earlier = std::mem::replace(self, more).samples;
+        self.samples.iter_mut().zip(earlier).for_each(|(sample, earlier)| drop(sample.runs.splice(..0, earlier.runs)));
     }
 
     /// Trials of each rule set.
     pub fn n(&self) -> usize {
-        self.of.first().map_or(0, Vec::len)
+        self.samples.first().map_or(0, |sample| sample.runs.len())
     }
 
     /// Rule sets.
     pub fn sets(&self) -> usize {
-        self.of.len()
+        self.samples.len()
     }
 
     /// The values of a row under a rule set, of those trials that have one.
     pub fn values(&self, set: usize, row: Row) -> Vec<f64> {
-        self.of[set].iter().filter_map(|trial| trial.rows[row as usize]).collect()
+        self.samples[set].values(row.metric())
     }
 
     /// The value of a row in a trial under a rule set.
     pub fn value(&self, set: usize, trial: usize, row: Row) -> Option<f64> {
-        self.of[set][trial].rows[row as usize]
+        self.samples[set].runs[trial].1[row as usize]
     }
 
     /// What is typical of them: the mean, of waits the middle one; `None` without any.
@@ -149,27 +148,23 @@ impl Trials {
 
     /// What is typical of all rows over these trials, by rule set.
     pub fn means(&self, trials: impl Iterator<Item = usize> + Clone) -> Vec<Means> {
-        let of = |lived: &Vec<Trial>| {
-            Row::ALL.map(|row| typical(row, trials.clone().filter_map(|trial| lived[trial].rows[row as usize]).collect()))
-        };
-        self.of.iter().map(of).collect()
+        let values = |set, row| trials.clone().filter_map(|trial| self.value(set, trial, row)).collect();
+        (0..self.sets()).map(|set| Row::ALL.map(|row| typical(row, values(set, row)))).collect()
     }
 
     /// Mean money that was paid in under a rule set.
     pub fn paid_in(&self, set: usize) -> f64 {
-        mean(&self.of[set].iter().map(|trial| trial.paid_in).collect::<Vec<f64>>()).unwrap_or(0.0)
+        mean(&self.samples[set].column(PAID_IN).map(Option::unwrap_or_default).collect::<Vec<f64>>()).unwrap_or(0.0)
     }
 
     /// Mean share of decisions that would have gone another way without a group, by its number; `None` where no trial has a value.
     pub fn turned(&self, set: usize, group: usize) -> Option<f64> {
-        mean(&self.of[set].iter().filter_map(|trial| trial.turned[group]).collect::<Vec<f64>>())
+        mean(&self.samples[set].values(&self.decisive_ids[set][group]))
     }
 
     /// The second rule set less the first, trial by trial; `None` where no trial has a value under both.
     pub fn apart(&self, row: Row, [a, b]: [usize; 2]) -> Option<Paired> {
-        let both = self.of[a].iter().zip(&self.of[b]).filter_map(|(a, b)| a.rows[row as usize].zip(b.rows[row as usize]));
-        let (one, other): (Vec<f64>, Vec<f64>) = both.unzip();
-        paired(&one, &other, super::LEVEL)
+        self.samples[a].difference(&self.samples[b], row.metric(), Kind::Mean, super::LEVEL)
     }
 }
 
@@ -183,28 +178,33 @@ fn typical(row: Row, mut values: Vec<f64>) -> Option<f64> {
 }
 
 /// Returns the name of the only kind of decision whose route differs between the scenarios, and the id of its wait.
-pub(super) fn wait_of_changed_kind(scenarios: &[Scenario]) -> Option<(String, String)> {
+fn wait_of_changed_kind(scenarios: &[Scenario]) -> Option<(String, String)> {
     let route = |set: usize, name: &str| scenarios[set].kinds.iter().find(|kind| kind.name == name).map(|kind| &kind.route);
     let mut waits = folkmoot_model::metrics::waits_by_kind(&Vec::from_iter(scenarios));
     waits.retain(|(kind, _)| (1..scenarios.len()).any(|set| route(set, kind) != route(0, kind)));
     waits.pop().filter(|_| waits.is_empty()).map(|(kind, id)| (kind.to_owned(), id))
 }
 
-/// By group, the id of the metric that says what it turned.
-fn decisive_shares(scenario: &Scenario) -> impl Iterator<Item = String> {
-    scenario.groups.iter().map(|group| format!("decisive_share_{}", snake_case(&group.name)))
+/// Returns, by group, the id of the metric of how often the group was decisive.
+fn decisive_ids(scenario: &Scenario) -> Vec<String> {
+    scenario.groups.iter().map(|group| format!("decisive_share_{}", snake_case(&group.name))).collect()
 }
 
-/// What is kept of a run with these metrics.
-fn trial(scenario: &Scenario, metrics: &[String], wait_id: Option<&str>, run: &Run) -> Trial {
-    let value = |id: &str| run.metrics[metrics.iter().position(|metric| metric == id)?];
-    let mut rows = Row::ALL.map(|row| value(row.metric()));
-    for row in [Row::Wait, Row::Long].map(|row| row as usize) {
-        rows[row] = rows[row].or((run.status == Status::Ok).then_some(scenario.clock.days(scenario.horizon)));
+/// Converts a sample's first metrics, which are those of [`Row::ALL`] in order, to the values that [`Row`] describes.
+fn convert_to_rows(sample: &mut Sample, scenario: &Scenario, wait: Option<&(String, String)>) {
+    let wait_index = wait.map_or(Row::Wait as usize, |(_, id)| sample.index(id));
+    for (status, values) in &mut sample.runs {
+        for row in [Row::Wait, Row::Long].map(|row| row as usize) {
+            values[row] = values[row].or((*status == Status::Ok).then_some(scenario.clock.days(scenario.horizon)));
+        }
+        values[Row::Wait as usize] = values[wait_index];
+        values[Row::Failed as usize] = values[Row::Failed as usize].map(|survived| 1.0 - survived);
     }
-    rows[Row::Wait as usize] = wait_id.map_or(rows[Row::Wait as usize], value);
-    rows[Row::Failed as usize] = rows[Row::Failed as usize].map(|survived| 1.0 - survived);
-    Trial { rows, paid_in: value(PAID_IN).unwrap_or(0.0), turned: decisive_shares(scenario).map(|id| value(&id)).collect() }
+}
+
+/// Serialises the values of [`Row::ALL`], by rule set and run.
+fn serialize_rows<S: serde::Serializer>(samples: &[Sample], to: S) -> Result<S::Ok, S::Error> {
+    to.collect_seq(samples.iter().map(|sample| Vec::from_iter(sample.runs.iter().map(|(_, values)| &values[..Row::ALL.len()]))))
 }
 
 #[cfg(test)]

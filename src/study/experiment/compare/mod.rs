@@ -18,9 +18,10 @@ pub use contrasts::{contrasts, differences};
 pub use fate::{Fate, Fates, Passage};
 
 use crate::error::Error;
+use crate::runs::variants::{Halt, Sample, holm_adjusted, unless_interrupted};
 use crate::runs::{Pool, Run, Status, Worker, in_order};
-use folkmoot_base::stats::{self, Kind, Paired};
-use folkmoot_model::metrics::{Better, Column, Columns};
+use folkmoot_base::stats::{self, Paired};
+use folkmoot_model::metrics::{Column, Columns};
 use folkmoot_model::scenario::Scenario;
 use serde::{Deserialize, Serialize};
 use std::sync::atomic::AtomicBool;
@@ -28,7 +29,7 @@ use std::sync::atomic::AtomicBool;
 /// Level of every interval.
 pub const LEVEL: f64 = 0.95;
 
-/// What is compared.
+/// The input of [`compare`]: rule sets, metrics and the number of replicates.
 pub struct Contest<'a> {
     /// The rule sets; all have the same seed.
     pub scenarios: &'a [Scenario],
@@ -36,7 +37,7 @@ pub struct Contest<'a> {
     pub metrics: &'a [String],
     /// Number of replicates.
     pub replicates: u64,
-    /// Threads; they change nothing.
+    /// Number of threads; it does not affect the results.
     pub threads: usize,
 }
 
@@ -70,7 +71,7 @@ pub struct Pair {
     pub changes: Changes,
 }
 
-/// What came out.
+/// The result of [`compare`]: paired differences for every two rule sets, and how often each rule set is best.
 pub struct Comparison {
     /// One per metric, in the order asked for.
     pub standings: Vec<Scores>,
@@ -93,11 +94,12 @@ pub struct Heat {
     pub changes: Vec<Changes>,
 }
 
-/// Runs all rule sets, after the rounds that are there already, and compares them; `keep` gets every further one, in order. Stopped early,
-/// it gives `None`.
+/// Runs several rule sets with common random numbers and compares them in pairs, as `folkmoot compare` does; `None` if `stop` was set.
+///
+/// `keep` receives each finished replicate in order. To resume, pass those replicates as `before`; otherwise leave it empty.
 ///
 /// # Errors
-/// The first of `keep`, and when the machine has no room for the runs.
+/// The first error of `keep`, and when there is not enough memory or no thread can be started.
 pub fn compare(
     contest: &Contest,
     before: Vec<Heat>,
@@ -112,28 +114,23 @@ pub fn compare(
     };
     let bytes = scenarios.iter().map(|scenario| scenario.demand.bytes()).sum();
     let pool = Pool::start(contest.threads, contest.replicates, bytes, stop)?;
-    gather(contest, before, &pool, worker, keep)
+    unless_interrupted(compare_rounds(contest, before, &pool, worker, keep))
 }
 
-/// Compares what the rounds say that are there already and those that workers make after them; `None` if it was stopped before.
-pub(super) fn gather<W: FnMut(u64) -> Option<Heat>>(
+/// Runs the replicates that follow the saved rounds in `before`, and compares the rule sets over all of them.
+pub(super) fn compare_rounds<W: FnMut(u64) -> Option<Heat>>(
     contest: &Contest,
     before: Vec<Heat>,
     pool: &Pool,
     worker: impl Fn() -> W + Sync,
     keep: &mut dyn FnMut(&Heat) -> Result<(), Error>,
-) -> Result<Option<Comparison>, Error> {
+) -> Result<Comparison, Halt> {
     let (n, from) = (contest.scenarios.len(), before.len() as u64);
-    // By metric, by rule set, by replicate.
-    let mut values: Vec<Vec<RunMetrics>> = vec![vec![Vec::new(); n]; contest.metrics.len()];
-    let mut failed = vec![0; n];
+    let mut samples = vec![Sample { metrics: contest.metrics.to_vec(), runs: Vec::new() }; n];
     let pair = |of: [usize; 2]| Pair { of, contrasts: Vec::new(), changes: Changes::default() };
     let mut pairs: Vec<Pair> = every_two(n).map(pair).collect();
     let mut take_in = |round: Heat| {
-        for (which, (status, found)) in round.runs.into_iter().enumerate() {
-            failed[which] += u64::from(status != Status::Ok);
-            values.iter_mut().zip(found).for_each(|(of, value)| of[which].push(value));
-        }
+        samples.iter_mut().zip(round.runs).for_each(|(sample, run)| sample.runs.push(run));
         pairs.iter_mut().zip(round.changes).for_each(|(pair, changes)| pair.changes.add(changes));
     };
     before.into_iter().for_each(&mut take_in);
@@ -143,15 +140,21 @@ pub(super) fn gather<W: FnMut(u64) -> Option<Heat>>(
         Ok::<(), Error>(())
     })?;
     if from + done < contest.replicates {
-        return Ok(None);
+        return Err(Halt::Interruption);
     }
     let columns = Columns::of(&contest.scenarios[0]);
     let column = |id: &String| columns.all().find(|column| column.id == *id).cloned();
     let metrics: Vec<Column> = contest.metrics.iter().filter_map(column).collect();
-    let kinds: Vec<Kind> = metrics.iter().map(|metric| metric.unit.kind()).collect();
-    contrast(&mut pairs, &values, &kinds);
-    let standings = metrics.into_iter().zip(&values).map(|(metric, values)| standing(metric, values)).collect();
-    Ok(Some(Comparison { standings, pairs, failed }))
+    for Pair { of: [a, b], contrasts, .. } in &mut pairs {
+        let differences =
+            metrics.iter().map(|metric| samples[*a].difference(&samples[*b], &metric.id, metric.unit.kind(), LEVEL));
+        contrasts.extend(differences.enumerate().map(|(metric, paired)| Contrast { metric, paired, p_holm: None }));
+    }
+    let family: Vec<Option<Paired>> = pairs.iter().flat_map(|pair| &pair.contrasts).map(|contrast| contrast.paired).collect();
+    let contrasts = pairs.iter_mut().flat_map(|pair| &mut pair.contrasts);
+    contrasts.zip(holm_adjusted(&family)).for_each(|(contrast, p_holm)| contrast.p_holm = p_holm);
+    let standings = metrics.into_iter().map(|metric| scores(metric, &samples)).collect();
+    Ok(Comparison { standings, pairs, failed: samples.iter().map(Sample::n_failed).collect() })
 }
 
 /// Runs a replicate of every rule set; `None` if one was given up.
@@ -178,37 +181,10 @@ fn every_two(n: usize) -> impl Iterator<Item = [usize; 2]> {
     (0..n).flat_map(move |a| (a + 1..n).map(move |b| [a, b]))
 }
 
-type RunMetrics = Vec<Option<f64>>;
-
-fn standing(metric: Column, values: &[RunMetrics]) -> Scores {
-    let n = values.first().map_or(0, Vec::len);
-    let whole: Vec<usize> = (0..n).filter(|&run| values.iter().all(|of| of[run].is_some())).collect();
-    let rows: Vec<Vec<f64>> = values.iter().map(|of| whole.iter().filter_map(|&run| of[run]).collect()).collect();
-    let best = match metric.better {
-        Better::Up => stats::best(&rows, true),
-        Better::Down => stats::best(&rows, false),
-        Better::Neither => Vec::new(),
-    };
-    Scores { metric, n: whole.len(), best }
-}
-
-/// The differences of every two, with p values adjusted for all of them together.
-fn contrast(pairs: &mut [Pair], values: &[Vec<RunMetrics>], kinds: &[Kind]) {
-    for Pair { of: [a, b], contrasts, .. } in &mut *pairs {
-        let paired = |(of, kind): (&Vec<RunMetrics>, &Kind)| {
-            let both = of[*a].iter().zip(&of[*b]).filter_map(|(a, b)| Some((a.as_ref()?, b.as_ref()?)));
-            let (one, other): (Vec<f64>, Vec<f64>) = both.unzip();
-            match kind {
-                Kind::YesNo => stats::paired_yes_no(&one, &other, LEVEL),
-                Kind::Share | Kind::Count | Kind::Amount | Kind::Mean => stats::paired(&one, &other, LEVEL),
-            }
-        };
-        let found = values.iter().zip(kinds).map(paired).enumerate();
-        contrasts.extend(found.map(|(metric, paired)| Contrast { metric, paired, p_holm: None }));
-    }
-    let found: Vec<f64> = pairs.iter().flat_map(|pair| &pair.contrasts).filter_map(|contrast| contrast.paired?.p).collect();
-    let mut adjusted = stats::holm(&found).into_iter();
-    for contrast in pairs.iter_mut().flat_map(|pair| &mut pair.contrasts) {
-        contrast.p_holm = contrast.paired.and_then(|paired| paired.p).and_then(|_| adjusted.next());
-    }
+fn scores(metric: Column, samples: &[Sample]) -> Scores {
+    let columns: Vec<Vec<Option<f64>>> = samples.iter().map(|sample| sample.column(&metric.id).collect()).collect();
+    let complete: Vec<usize> = (0..columns[0].len()).filter(|&run| columns.iter().all(|column| column[run].is_some())).collect();
+    let rows: Vec<Vec<f64>> = columns.iter().map(|column| complete.iter().filter_map(|&run| column[run]).collect()).collect();
+    let best = metric.better.more().map_or_else(Vec::new, |more_is_better| stats::best(&rows, more_is_better));
+    Scores { metric, n: complete.len(), best }
 }

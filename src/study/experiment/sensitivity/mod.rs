@@ -232,11 +232,8 @@ fn input<'v>(values: Vec<&'v str>) -> Input {
 
 /// Inputs by their ranking measure, the largest first; in the order of the experiment where they are alike.
 fn ranking(estimates: &[Estimate], inputs: usize) -> Vec<usize> {
-    let value = |input: usize| {
-        let of = estimates.iter().find(|estimate| estimate.input == Some(input) && estimate.measure.ranks());
-        of.map(|estimate| estimate.value)
-    };
-    let mut ranked: Vec<(usize, f64)> = (0..inputs).filter_map(|input| Some((input, value(input)?))).collect();
+    let value = |input| Some((input, estimates.iter().find(|one| one.input == Some(input) && one.measure.ranks())?.value));
+    let mut ranked: Vec<(usize, f64)> = (0..inputs).filter_map(value).collect();
     ranked.sort_by(|a, b| b.1.total_cmp(&a.1));
     ranked.into_iter().map(|(input, _)| input).collect()
 }

@@ -1,8 +1,7 @@
 //! Extends a finished or unfinished sweep with more values or replicates, reusing its existing rows.
 
 use crate::error::{Error, refusal};
-use crate::experiment::origin::points_of;
-use crate::experiment::stored;
+use crate::experiment::stored::{self, points_of};
 use crate::export::sweep;
 use crate::folder::{Earlier, Folder, Manifest, POINTS, Rows, State};
 use crate::plan::{EXPERIMENT, Instead, Plan, Replicates, Schedule, Shard};

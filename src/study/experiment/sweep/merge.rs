@@ -9,15 +9,15 @@
 //! Each shard is already in plan order, so no lookup is needed and memory does not grow with the rows. The same holds for rows
 //! at reporting dates, if requested: quantiles over all runs cannot be computed from those of the shards.
 
+use super::Parts;
 use super::lines::Lines;
-use super::{Ledger, Parts};
 use crate::error::{Error, refusal};
-use crate::experiment::Progress;
-use crate::experiment::runner::Watch;
+use crate::experiment::execution::{Ledger, Progress, Watch};
 use crate::folder::{Entries, Layout, RAW, RUNS, raw_header};
 use crate::plan::Job;
 use crate::plan::round::Round;
 use crate::runs::in_order_within;
+use crate::runs::variants::Halt;
 use std::ops::Range;
 use std::path::Path;
 use std::sync::{Condvar, Mutex, MutexGuard, PoisonError};
@@ -28,11 +28,11 @@ const AHEAD: u64 = 4;
 /// What to do with parts that do not fit together.
 const AGAIN: &str = "run the shards again with `--force`: they do not belong to one sweep";
 
-/// Puts the rows of the parts together; `false` if it was stopped.
+/// Appends the rows of all shards in plan order.
 ///
 /// # Errors
 /// When a run is missing or there is one too many, and when the disk refuses.
-pub fn merge(parts: &Parts, (rows, schedule): Ledger, watch: &mut Watch) -> Result<bool, Error> {
+pub fn merge(parts: &Parts, (rows, schedule): Ledger, watch: &mut Watch) -> Result<(), Halt> {
     let layout = rows.layout().clone();
     let dated = if layout.dated.is_empty() { Vec::new() } else { Lines::of(&parts.tables(RAW), &raw_header(&layout))? };
     let turns = Turns::new(schedule.plan().is_adaptive(), Lines::of(&parts.tables(RUNS), &layout.header)?, dated);
@@ -62,10 +62,10 @@ pub fn merge(parts: &Parts, (rows, schedule): Ledger, watch: &mut Watch) -> Resu
             Ok::<(), Error>(())
         })?;
         if taken < batches {
-            return Ok(false);
+            return Err(Halt::Interruption);
         }
         if !schedule.next_round() {
-            return turns.refuse_more(parts).map(|()| true);
+            return Ok(turns.refuse_more(parts)?);
         }
     }
 }
@@ -98,10 +98,7 @@ impl Turns {
 
     /// Waits for the turn of a batch and takes the lines of its jobs.
     fn take(&self, of: (&Layout, &Parts, &Round), at: u64, jobs: Range<u64>) -> Result<Batch, Error> {
-        let mut state = self.lock();
-        while state.next != at {
-            state = self.changed.wait(state).unwrap_or_else(PoisonError::into_inner);
-        }
+        let mut state = self.changed.wait_while(self.lock(), |state| state.next != at).unwrap_or_else(PoisonError::into_inner);
         let taken = state.take(of, jobs);
         state.next += 1;
         self.changed.notify_all();

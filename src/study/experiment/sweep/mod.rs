@@ -4,7 +4,6 @@
 //!   plan -> jobs (replicate by replicate, each at every point) -> pool -> rows -> tables and plots
 //! ```
 
-mod bench;
 mod extend;
 mod lines;
 mod merge;
@@ -12,8 +11,7 @@ mod parts;
 mod probe;
 mod runner;
 
-pub use bench::Bench;
+pub use super::worker_cache::Bench;
 pub use parts::{Parts, ensure_shards_of_current_model, refuse_other_numbers};
 pub use probe::{ENOUGH, Probe, probe};
-pub(super) use runner::{Ledger, run_all};
 pub use runner::{SweepRequest, SweepResults, sweep};

@@ -8,6 +8,7 @@ use folkmoot_base::text::quoted;
 use rayon::prelude::*;
 use std::borrow::Cow;
 use std::collections::BTreeSet;
+use std::fs::DirEntry;
 use std::path::{Path, PathBuf};
 
 /// Parts that fit together.
@@ -26,8 +27,8 @@ impl Parts {
         for folder in folders {
             let inside = folder.join(SHARDS);
             if inside.is_dir() {
-                for entry in std::fs::read_dir(&inside).map_err(Error::io("read the folder", &inside))? {
-                    found.extend(part(&entry.map_err(Error::io("read the folder", &inside))?.path())?);
+                for shard in entries(&inside)? {
+                    found.extend(part(&shard.path())?);
                 }
             } else {
                 let hint = "`folkmoot sweep EXPERIMENT --shard I/N` makes one";
@@ -185,16 +186,17 @@ pub fn refuse_other_numbers(whole: &Path, shard: Shard) -> Result<(), Error> {
     if !inside.is_dir() {
         return Ok(());
     }
-    for entry in std::fs::read_dir(&inside).map_err(Error::io("read the folder", &inside))? {
-        let name = entry.map_err(Error::io("read the folder", &inside))?.file_name();
-        let other = name.to_str().and_then(|name| Shard::parse(&name.replacen("-of-", "/", 1)).ok());
-        if let Some(other) = other.filter(|other| other.of != shard.of) {
-            let hint = "`--out DIR` writes elsewhere; all shards of a sweep must use the same N";
-            let found = format!("shard {}, from a different number of shards", other.word());
-            return Err(refusal(&inside, found, format!("shards I/{}, as requested", shard.of), hint));
-        }
-    }
-    Ok(())
+    let shard_in = |entry: DirEntry| Shard::parse(&entry.file_name().to_str()?.replacen("-of-", "/", 1)).ok();
+    let Some(other) = entries(&inside)?.into_iter().filter_map(shard_in).find(|other| other.of != shard.of) else {
+        return Ok(());
+    };
+    let hint = "`--out DIR` writes elsewhere; all shards of a sweep must use the same N";
+    let found = format!("shard {}, from a different number of shards", other.word());
+    Err(refusal(&inside, found, format!("shards I/{}, as requested", shard.of), hint))
+}
+
+fn entries(folder: &Path) -> Result<Vec<DirEntry>, Error> {
+    std::fs::read_dir(folder).and_then(Iterator::collect).map_err(Error::io("read the folder", folder))
 }
 
 /// Rejects new runs in the folder of a sweep whose shards another model produced: the two could never be merged.

@@ -1,6 +1,6 @@
 //! Estimates a sweep's duration from a few pilot runs.
 
-use super::bench::worker;
+use crate::experiment::worker_cache::worker;
 use crate::export::sweep;
 use crate::plan::Plan;
 use crate::runs::{Status, Stopwatch};

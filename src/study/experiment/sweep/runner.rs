@@ -1,25 +1,25 @@
 //! Runs a sweep into a result folder: claims it, simulates missing runs, writes in plan order, finishes.
 
 use super::Parts;
-use super::bench::Bench;
 use super::extend::{ELSEWHERE, extend};
 use super::merge::merge;
 use crate::error::{Error, refusal};
-use crate::experiment::runner::Watch;
-use crate::experiment::{Conclusion, How, Progress, stored};
+use crate::experiment::execution::{Conclusion, How, Ledger, Progress, Watch, conclude, run_all};
+use crate::experiment::stored;
+use crate::experiment::worker_cache::Bench;
 use crate::export::sweep::{self, SweepSummary};
 use crate::folder::{
-    COLUMNS, Counts, Earlier, Entry, Folder, Manifest, POINTS, RUNS, Rows, SUMMARY, State, SweepNote, add_parquet, axes_for,
+    COLUMNS, Counts, Earlier, Folder, Manifest, POINTS, RUNS, Rows, SUMMARY, State, SweepNote, add_parquet, axes_for,
     columns_of_sweep, forms, refuse_format, refuse_missing_raw, write_parquet,
 };
 use crate::plan::{Plan, Schedule, Shard};
-use crate::runs::{Identity, Pool, Stopwatch, in_order};
+use crate::runs::variants::Halt;
+use crate::runs::{Identity, Pool, Stopwatch};
 use folkmoot_model::input::Limit;
 use std::borrow::Cow;
 use std::sync::atomic::AtomicBool;
-use std::time::Duration;
 
-/// What is asked for.
+/// The input of [`sweep()`]: the plan of an experiment, and where to write the results.
 pub struct SweepRequest<'a> {
     /// What to run.
     pub plan: &'a Plan,
@@ -31,7 +31,7 @@ pub struct SweepRequest<'a> {
     pub how: How<'a>,
 }
 
-/// A finished sweep.
+/// The result of [`sweep()`]: the number of runs, and a summary of each design point.
 pub struct SweepResults {
     /// Runs by status.
     pub runs: Counts,
@@ -41,10 +41,12 @@ pub struct SweepResults {
     pub not_reached: usize,
 }
 
-/// Conducts a sweep. Setting `stop` ends it after the rows that are whole.
+/// Runs every design point of an experiment and writes a result folder, as `folkmoot sweep` does.
+///
+/// Reports progress to `watch`. Setting `stop` ends it after the last complete row, and the folder can be resumed.
 ///
 /// # Errors
-/// When the folder refuses, or the disk does.
+/// When the folder holds other results, is in use or cannot be written.
 pub fn sweep(
     request: &SweepRequest,
     stop: &AtomicBool,
@@ -115,19 +117,9 @@ fn fill(
     let mut rows = Rows::open(folder.path(), sweep::layout(plan), &mut |run| request.parts.is_none() && schedule.accept(run))?;
     manifest.begin_part(watch.pool.size(), rows.counts());
     let done = record(request, folder, &manifest, (&mut rows, &mut schedule), &mut watch);
-    let state = match &done {
-        Ok(Some(_)) => State::Complete,
-        Ok(None) => State::Interrupted,
-        Err(_) => State::Failed,
-    };
-    manifest.end_part(state, clock.elapsed().as_secs_f64(), rows.counts());
-    manifest.undrawn = matches!(&done, Ok(Some(Some(told))) if told.undrawn.is_some());
-    let noted = manifest.conclude(folder);
-    // What went wrong first is what to tell.
-    let told = done?;
-    noted?;
-    let runs = rows.counts();
-    let not_reached = schedule.not_reached();
+    manifest.undrawn = matches!(&done, Ok(Some(summary)) if summary.undrawn.is_some());
+    let (runs, not_reached) = (rows.counts(), schedule.not_reached());
+    let told = conclude(folder, manifest, &clock, runs, done)?;
     Ok(told.map_or(Conclusion::Stopped(runs), |told| Conclusion::Finished(SweepResults { runs, told, not_reached })))
 }
 
@@ -159,17 +151,14 @@ fn manifest(request: &SweepRequest) -> Manifest {
     }
 }
 
-/// What has been written, and what comes next.
-pub type Ledger<'w, 'p> = (&'w mut Rows, &'w mut Schedule<'p>);
-
-/// Runs what is missing and makes the tables; `None` if it was stopped before that, `Some(None)` for a part.
+/// Simulates or merges the missing runs and writes the tables. A shard has no summary.
 fn record<'p>(
     request: &SweepRequest<'p>,
     folder: &Folder,
     manifest: &Manifest,
     (rows, schedule): Ledger<'_, 'p>,
     watch: &mut Watch,
-) -> Result<Option<Option<SweepSummary>>, Error> {
+) -> Result<Option<SweepSummary>, Halt> {
     let plan = request.plan;
     manifest.write(folder.path())?;
     copies(plan).into_iter().try_for_each(|(name, text)| folder.write(name, text))?;
@@ -184,54 +173,18 @@ fn record<'p>(
         folder.write("design.csv", &sweep::design(plan))?;
     }
     (watch.tell)(Progress::There(rows.counts()));
-    let all = match request.parts {
+    match request.parts {
         Some(parts) => merge(parts, (rows, schedule), watch)?,
         None => run_all(request.how.limit, &earlier(plan, folder)?, (rows, schedule), watch)?,
-    };
-    if !all {
-        return Ok(None);
     }
     let (threads, raw) = (watch.pool.threads(), request.how.raw || request.shard.is_some());
     let ending = sweep::Ending { folder, plan, command: request.how.command, threads, raw, plots: request.how.plots };
     if request.shard.is_some() {
-        return sweep::finish_raw(&ending, rows, schedule.order()).map(|()| Some(None));
+        return Ok(sweep::finish_raw(&ending, rows, schedule.order()).map(|()| None)?);
     }
     let told = sweep::finish(&ending, rows, schedule.order())?;
     write_parquet(folder, request.how.format, &axes_for(plan, request.how.format))?;
-    Ok(Some(Some(told)))
-}
-
-/// Runs what is missing, with so much time for each run, or finds it among earlier ones; `false` if it was stopped.
-///
-/// # Errors
-/// When the disk refuses.
-pub fn run_all(limit: Option<Duration>, earlier: &Earlier, (rows, schedule): Ledger, watch: &mut Watch) -> Result<bool, Error> {
-    let (plan, layout) = (schedule.plan(), rows.layout().clone());
-    loop {
-        let (round, done) = (schedule.round().clone(), schedule.done());
-        let bench = || {
-            let (mut bench, mut found) = (Bench::new(plan, limit, watch.stop), earlier.reader(&layout));
-            let (round, layout) = (&round, &layout);
-            move |at: u64| {
-                let job = round.job(at);
-                let run = found.run(job.point as usize, &plan.points[job.point as usize].id, u64::from(job.replicate));
-                run.or_else(|| bench.run(job)).map(|run| layout.entry(run))
-            }
-        };
-        let tell = &mut *watch.tell;
-        let taken = in_order(done..round.len(), watch.pool, bench, |entry: Entry| {
-            rows.append(&entry)?;
-            schedule.see_run(&entry.run);
-            tell(Progress::New(&entry.run));
-            Ok::<(), Error>(())
-        })?;
-        if done + taken < round.len() {
-            return Ok(false);
-        }
-        if !schedule.next_round() {
-            return Ok(true);
-        }
-    }
+    Ok(Some(told))
 }
 
 /// Rows that need not be run: those of a sweep that is extended. They say nothing of reporting dates, so that where those are asked

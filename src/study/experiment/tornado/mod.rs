@@ -12,8 +12,8 @@ mod reach;
 pub use reach::{Direction, moved_together};
 
 use crate::error::Error;
-use crate::runs::{Ensemble, Run, Status};
-use folkmoot_base::stats::{self, Paired};
+use crate::runs::variants::{Evaluator, Sample, holm_adjusted, unless_interrupted};
+use folkmoot_base::stats::{self, Kind, Paired};
 use folkmoot_model::metrics::{Column, Columns};
 use folkmoot_model::scenario::{Parameter, Scenario};
 use reach::{Perturbation, reach};
@@ -93,52 +93,42 @@ impl Swing {
     }
 }
 
-/// Runs them all. Stopped early, it gives `None`. `seen` is told of each version that is done, and of how many there are.
+/// Runs the analysis; `None` if `stop` was set. Calls `seen` after each variant, with the number of variants.
 ///
 /// # Errors
 /// When the machine has no room for the runs.
 pub fn tornado(request: &TornadoRequest, stop: &AtomicBool, seen: &mut dyn FnMut(usize)) -> Result<Option<Tornado>, Error> {
     let steps = reach(request.scenario, request.assumptions);
     let scenarios = std::iter::once(request.scenario).chain(steps.iter().map(|step| &step.scenario)).collect();
-    let ensemble = Ensemble { scenarios, replicates: 0..request.replicates, metrics: request.metrics, threads: request.threads };
-    let Some(rows) = ensemble.rows(stop, || seen(ensemble.scenarios.len()))? else { return Ok(None) };
-    let failed = rows.iter().flatten().filter(|run| run.status != Status::Ok).count() as u64;
-    let (base, versions) = rows.split_first().expect("the scenario as it is comes first");
+    let evaluator = Evaluator { metrics: request.metrics, threads: request.threads, stop };
+    let samples = evaluator.run(scenarios, 0..request.replicates, || seen(steps.len() + 1));
+    let Some(samples) = unless_interrupted(samples)? else { return Ok(None) };
     let columns = Columns::of(request.scenario);
-    let of = |(place, id): (usize, &String)| {
-        let metric = columns.all().find(|column| column.id == *id).expect("the scenario has the metric").clone();
-        outcome(metric, place, base, &steps, versions)
-    };
-    let outcomes: Vec<Outcome> = request.metrics.iter().enumerate().map(of).collect();
+    let column = |id: &String| columns.all().find(|column| column.id == *id).expect("the scenario has the metric").clone();
+    let outcomes: Vec<Outcome> = request.metrics.iter().map(|id| outcome(column(id), &steps, &samples)).collect();
     let all = 0..request.assumptions.len();
     let fixed: Vec<usize> = all.clone().filter(|idx| steps.iter().all(|step| step.assumption != *idx)).collect();
     let moves = |idx: &usize| outcomes.iter().any(|outcome| outcome.bars.iter().any(|bar| bar.assumption == *idx));
     let idle = all.filter(|idx| !fixed.contains(idx) && !moves(idx)).collect();
-    Ok(Some(Tornado { outcomes, versions: steps.len(), fixed, idle, failed }))
+    Ok(Some(Tornado { outcomes, versions: steps.len(), fixed, idle, failed: samples.iter().map(Sample::n_failed).sum() }))
 }
 
-fn outcome(metric: Column, place: usize, base: &[Run], steps: &[Perturbation], versions: &[Vec<Run>]) -> Outcome {
-    let paired = |version: &Vec<Run>| {
-        let both = base.iter().zip(version).filter_map(|(a, b)| a.metrics[place].zip(b.metrics[place]));
-        let (one, other): (Vec<f64>, Vec<f64>) = both.unzip();
-        stats::paired(&one, &other, LEVEL)
-    };
-    let found: Vec<Option<Paired>> = versions.iter().map(paired).collect();
-    let mut adjusted = stats::holm(&found.iter().filter_map(|paired| (*paired)?.p).collect::<Vec<f64>>()).into_iter();
+/// `samples` holds the baseline, then one sample per step.
+fn outcome(metric: Column, steps: &[Perturbation], samples: &[Sample]) -> Outcome {
+    let difference = |variant| samples[0].difference(variant, &metric.id, Kind::Mean, LEVEL);
+    let differences: Vec<Option<Paired>> = samples[1..].iter().map(difference).collect();
     let mut bars: Vec<Swing> = Vec::new();
-    for (step, paired) in steps.iter().zip(found) {
+    for ((step, p_holm), paired) in steps.iter().zip(holm_adjusted(&differences)).zip(differences) {
         let Some(paired) = paired else { continue };
-        let p_holm = paired.p.and_then(|_| adjusted.next());
         let end = SwingEnd { side: step.side, to: step.to.clone(), paired, p_holm };
         match bars.last_mut() {
             Some(bar) if bar.assumption == step.assumption => bar.ends.push(end),
             _ => bars.push(Swing { assumption: step.assumption, ends: vec![end] }),
         }
     }
-    // What changed no run is no bar.
+    // An assumption that changed no run gets no bar.
     let moves = |end: &SwingEnd| end.paired.difference.abs() > 0.0 || end.paired.variance_ratio.is_some();
     bars.retain(|bar| bar.ends.iter().any(moves));
     bars.sort_by(|a, b| b.size().total_cmp(&a.size()));
-    let there: Vec<f64> = base.iter().filter_map(|run| run.metrics[place]).collect();
-    Outcome { metric, base: stats::mean(&there), bars }
+    Outcome { base: stats::mean(&samples[0].values(&metric.id)), metric, bars }
 }

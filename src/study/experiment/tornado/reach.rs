@@ -1,5 +1,6 @@
 //! A parameter's range in a tornado analysis: half to double, or as near as the scenario allows.
 
+use crate::runs::variants::Variant;
 use folkmoot_model::scenario::{Parameter, Scenario};
 use rayon::iter::{IndexedParallelIterator, IntoParallelRefIterator, ParallelIterator};
 
@@ -51,35 +52,26 @@ pub fn reach(scenario: &Scenario, assumptions: &[Parameter]) -> Vec<Perturbation
         };
         [Direction::Half, Direction::Double].into_iter().filter_map(step).collect::<Vec<Perturbation>>()
     };
-    assumptions.par_iter().enumerate().map(both).collect::<Vec<Vec<Perturbation>>>().into_iter().flatten().collect()
+    assumptions.par_iter().enumerate().flat_map_iter(both).collect()
 }
 
 /// Several numbers moved by the same factor, the farthest that the scenario allows and that changes it: what stands there then, and the
 /// scenario.
 pub fn moved_together(scenario: &Scenario, said: &[&Parameter], side: Direction) -> Option<(Vec<String>, Scenario)> {
-    let tries: Vec<[f64; 12]> = said.iter().map(|said| numbers(said, side)).collect();
-    (0..12).find_map(|which| {
-        let texts: Vec<String> = said.iter().zip(&tries).map(|(said, tries)| said.with(tries[which])).collect();
-        let edits: Vec<(String, String)> =
-            said.iter().zip(&texts).map(|(said, text)| (said.path.clone(), text.clone())).collect();
-        let changes = said.iter().zip(&tries).any(|(said, tries)| (tries[which] - said.number).abs() > 1e-9 * said.number.abs());
-        let (other, _) = changes.then(|| Scenario::parse_with(&scenario.name, &scenario.resolved, &edits).ok())??;
-        (other.resolved != scenario.resolved).then_some((texts, other))
+    side.factors().into_iter().flat_map(|factor| (0..3).map(move |rounding| (factor, rounding))).find_map(|(factor, rounding)| {
+        let new = |parameter: &Parameter| scaled(parameter, factor)[rounding];
+        let edits: Vec<(String, String)> = said.iter().map(|one| (one.path.clone(), one.with(new(one)))).collect();
+        let changes = said.iter().any(|one| (new(one) - one.number).abs() > 1e-9 * one.number.abs());
+        let other = changes.then(|| Variant::new(scenario, &edits))??.scenario;
+        (other.resolved != scenario.resolved).then(|| (edits.into_iter().map(|(_, text)| text).collect(), other))
     })
 }
 
-/// Numbers to try, the farthest first: as they come, no more than all of a share, and whole. Those of 0 are 0.
-fn numbers(said: &Parameter, side: Direction) -> [f64; 12] {
-    let number = said.number;
-    let most = if said.unit == "%" { 100.0 } else { 1.0 };
-    let mut tries = [number; 12];
-    for (tries, factor) in tries.chunks_mut(3).zip(side.factors()) {
-        let next = number * factor;
-        let is_too_much = side == Direction::Double && number < most && next > most;
-        let whole = if side == Direction::Half { next.floor() } else { next.ceil() };
-        tries.copy_from_slice(&[next, if is_too_much { most } else { next }, whole]);
-    }
-    tries
+/// Multiplies a parameter by a factor in three ways, in the order to try them: exactly, capped as a share, and rounded outwards.
+fn scaled(parameter: &Parameter, factor: f64) -> [f64; 3] {
+    let (exact, whole) = (parameter.number * factor, if parameter.unit == "%" { 100.0 } else { 1.0 });
+    let exceeds_whole = parameter.number < whole && exact > whole;
+    [exact, if exceeds_whole { whole } else { exact }, if factor < 1.0 { exact.floor() } else { exact.ceil() }]
 }
 
 #[cfg(test)]

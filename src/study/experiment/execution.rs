@@ -1,0 +1,135 @@
+//! The options and steps that every experiment with a result folder shares: single scenarios, sweeps and merges.
+
+use super::worker_cache::Bench;
+use crate::error::Error;
+use crate::export::Plots;
+use crate::folder::{Counts, Earlier, Entry, Folder, Format, Manifest, Mode, Rows, State};
+use crate::plan::Schedule;
+use crate::runs::variants::{Halt, unless_interrupted};
+use crate::runs::{Order, Pool, Run, Stopwatch, in_order};
+use folkmoot_model::scenario::Scenario;
+use std::path::{Path, PathBuf};
+use std::sync::atomic::AtomicBool;
+use std::time::Duration;
+
+/// Options for running an experiment and writing its result folder. Start from [`How::plainly`].
+#[derive(Clone, Copy)]
+pub struct How<'a> {
+    /// The command line that reproduces the results, without threads and folder; it is recorded in the manifest.
+    pub command: &'a str,
+    /// Number of threads; it does not affect the results.
+    pub threads: usize,
+    /// Order in which runs are started; it does not affect the results.
+    pub order: Order,
+    /// Time for each run; `None` for as long as it takes.
+    pub limit: Option<Duration>,
+    /// Result folder.
+    pub out: &'a Path,
+    /// File format of the tables.
+    pub format: Format,
+    /// Whether to write every run's time series, as well as their quantiles.
+    pub raw: bool,
+    /// What to do if the folder already holds results.
+    pub mode: Mode,
+    /// Which plot files to write.
+    pub plots: Plots,
+}
+
+impl<'a> How<'a> {
+    /// Returns the default options: one thread, CSV tables, all plots, and a folder that holds no results yet.
+    pub fn plainly(command: &'a str, out: &'a Path) -> How<'a> {
+        let (order, format, mode) = (Order::Plan, Format::Csv, Mode::Fresh);
+        How { command, threads: 1, order, limit: None, out, format, raw: false, mode, plots: Plots::All }
+    }
+}
+
+/// The input of [`conduct`](super::conduct): a scenario, the number of replicates, and where to write the results.
+pub struct RunRequest<'a> {
+    /// Scenario, seed included.
+    pub scenario: &'a Scenario,
+    /// Number of replicates.
+    pub replicates: u64,
+    /// Threads, result folder and formats.
+    pub how: How<'a>,
+}
+
+/// A progress report of a running experiment.
+pub enum Progress<'r> {
+    /// Runs that were there at the start.
+    There(Counts),
+    /// New names of files that somebody else had put where results go.
+    Aside(&'r [PathBuf]),
+    /// A run that has just been written, in order.
+    New(&'r Run),
+    /// A run without the rule that the question is about.
+    Without,
+}
+
+/// How an experiment that writes a result folder ended.
+pub enum Conclusion<T> {
+    /// All runs are complete.
+    Finished(T),
+    /// The folder already held all runs, so none was simulated.
+    Already(T),
+    /// The stop flag was set; the experiment can be resumed from the runs counted here.
+    Stopped(Counts),
+}
+
+/// The threads, stop flag and progress callback of a running experiment.
+pub struct Watch<'w> {
+    pub pool: &'w Pool<'w>,
+    pub stop: &'w AtomicBool,
+    pub tell: &'w mut dyn FnMut(Progress),
+}
+
+/// The rows written so far, and the schedule of the remaining runs.
+pub type Ledger<'w, 'p> = (&'w mut Rows, &'w mut Schedule<'p>);
+
+/// Simulates the runs that are missing and are not among the `earlier` ones, with a time limit for each.
+pub fn run_all(limit: Option<Duration>, earlier: &Earlier, (rows, schedule): Ledger, watch: &mut Watch) -> Result<(), Halt> {
+    let (plan, layout) = (schedule.plan(), rows.layout().clone());
+    loop {
+        let (round, done) = (schedule.round().clone(), schedule.done());
+        let bench = || {
+            let (mut bench, mut found) = (Bench::new(plan, limit, watch.stop), earlier.reader(&layout));
+            let (round, layout) = (&round, &layout);
+            move |at: u64| {
+                let job = round.job(at);
+                let run = found.run(job.point as usize, &plan.points[job.point as usize].id, u64::from(job.replicate));
+                run.or_else(|| bench.run(job)).map(|run| layout.entry(run))
+            }
+        };
+        let tell = &mut *watch.tell;
+        let taken = in_order(done..round.len(), watch.pool, bench, |entry: Entry| {
+            rows.append(&entry)?;
+            schedule.see_run(&entry.run);
+            tell(Progress::New(&entry.run));
+            Ok::<(), Error>(())
+        })?;
+        if done + taken < round.len() {
+            return Err(Halt::Interruption);
+        }
+        if !schedule.next_round() {
+            return Ok(());
+        }
+    }
+}
+
+/// Records in the manifest how an experiment ended, and returns its result; `None` if it was interrupted.
+pub fn conclude<T>(
+    folder: &Folder,
+    mut manifest: Manifest,
+    clock: &Stopwatch,
+    runs: Counts,
+    result: Result<T, Halt>,
+) -> Result<Option<T>, Error> {
+    let state = match result {
+        Ok(_) => State::Complete,
+        Err(Halt::Interruption) => State::Interrupted,
+        Err(Halt::Fault(_)) => State::Failed,
+    };
+    manifest.end_part(state, clock.elapsed().as_secs_f64(), runs);
+    let written = manifest.conclude(folder);
+    // If both failed, the experiment's error is the one to report.
+    unless_interrupted(result).and_then(|result| written.map(|()| result))
+}
