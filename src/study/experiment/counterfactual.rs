@@ -2,7 +2,7 @@
 //! writes the differences as a table.
 
 use super::compare::{Changes, Contest, Heat, compare_rounds, contrasts};
-use super::execution::{Progress, RunRequest, Watch};
+use super::execution::{Progress, RunContext, RunRequest};
 use crate::error::{Error, refusal};
 use crate::folder::{Folder, Rows, WITHOUT};
 use crate::runs::variants::Halt;
@@ -40,11 +40,11 @@ fn waits_of_rule(with: &Scenario, without: &Scenario) -> Vec<String> {
 }
 
 /// Simulates the missing runs of the scenario without the rule, and writes the table of differences.
-pub(super) fn beside(
+pub(super) fn run_counterfactual(
     request: &RunRequest,
     other: &Scenario,
     (folder, rows, columns): (&Folder, &Rows, &[Column]),
-    watch: &mut Watch,
+    watch: &mut RunContext,
 ) -> Result<(), Halt> {
     let waits = waits_of_rule(request.scenario, other);
     let plain = columns.iter().enumerate().filter(|(_, column)| column.is_plain() || waits.contains(&column.id));
@@ -52,25 +52,25 @@ pub(super) fn beside(
     let scenarios = [other.clone(), request.scenario.clone()];
     let replicates = request.replicates.min(BESIDE);
     let contest = Contest { scenarios: &scenarios, metrics: &metrics, replicates, threads: request.how.threads };
-    let mut lived: Vec<Vec<Option<f64>>> = Vec::new();
+    let mut stored_values: Vec<Vec<Option<f64>>> = Vec::new();
     rows.each_row_of(&(0..columns.len()), |row, cells| {
         if (row as u64) < replicates {
-            lived.push(places.iter().map(|place| Some(cells[*place]).filter(|value| !value.is_nan())).collect());
+            stored_values.push(places.iter().map(|place| Some(cells[*place]).filter(|value| !value.is_nan())).collect());
         }
     })?;
     let (mut kept, before) = contest.checkpoint(folder.path(), true)?;
-    before.iter().for_each(|_| (watch.tell)(Progress::Without));
-    let (stop, lived) = (watch.stop, &lived);
+    before.iter().for_each(|_| (watch.report)(Progress::Without));
+    let (stop, stored_values) = (watch.stop, &stored_values);
     let worker = || {
         let mut worker = Worker::new(other, stop).without_series().with_metrics(&metrics).with_limit(request.how.limit);
         move |replicate| {
             let run = worker.run(replicate)?;
-            let runs = vec![(run.status, run.metrics), (Status::Ok, lived[replicate as usize].clone())];
+            let runs = vec![(run.status, run.metrics), (Status::Ok, stored_values[replicate as usize].clone())];
             Some(Heat { replicate, runs, changes: vec![Changes::default()] })
         }
     };
     let comparison = compare_rounds(&contest, before, watch.pool, worker, &mut |round| {
-        (watch.tell)(Progress::Without);
+        (watch.report)(Progress::Without);
         kept.keep(round)
     })?;
     Ok(folder.write(WITHOUT, &contrasts(&comparison, &["without", "with"]))?)

@@ -76,17 +76,22 @@ pub enum Conclusion<T> {
 }
 
 /// The threads, stop flag and progress callback of a running experiment.
-pub struct Watch<'w> {
+pub struct RunContext<'w> {
     pub pool: &'w Pool<'w>,
     pub stop: &'w AtomicBool,
-    pub tell: &'w mut dyn FnMut(Progress),
+    pub report: &'w mut dyn FnMut(Progress),
 }
 
 /// The rows written so far, and the schedule of the remaining runs.
-pub type Ledger<'w, 'p> = (&'w mut Rows, &'w mut Schedule<'p>);
+pub type RowWriter<'w, 'p> = (&'w mut Rows, &'w mut Schedule<'p>);
 
 /// Simulates the runs that are missing and are not among the `earlier` ones, with a time limit for each.
-pub fn run_all(limit: Option<Duration>, earlier: &Earlier, (rows, schedule): Ledger, watch: &mut Watch) -> Result<(), Halt> {
+pub fn run_all(
+    limit: Option<Duration>,
+    earlier: &Earlier,
+    (rows, schedule): RowWriter,
+    watch: &mut RunContext,
+) -> Result<(), Halt> {
     let (plan, layout) = (schedule.plan(), rows.layout().clone());
     loop {
         let (round, done) = (schedule.round().clone(), schedule.done());
@@ -99,11 +104,11 @@ pub fn run_all(limit: Option<Duration>, earlier: &Earlier, (rows, schedule): Led
                 run.or_else(|| bench.run(job)).map(|run| layout.entry(run))
             }
         };
-        let tell = &mut *watch.tell;
+        let report = &mut *watch.report;
         let taken = in_order(done..round.len(), watch.pool, bench, |entry: Entry| {
             rows.append(&entry)?;
             schedule.see_run(&entry.run);
-            tell(Progress::New(&entry.run));
+            report(Progress::New(&entry.run));
             Ok::<(), Error>(())
         })?;
         if done + taken < round.len() {

@@ -1,8 +1,8 @@
 //! Runs a scenario into a result folder: claims it, simulates missing runs, writes in plan order, finishes.
 
 use super::compare::differences;
-use super::counterfactual::{beside, counterfactual};
-use super::execution::{Conclusion, How, Ledger, Progress, RunRequest, Watch, conclude, run_all};
+use super::counterfactual::{counterfactual, run_counterfactual};
+use super::execution::{Conclusion, How, Progress, RowWriter, RunContext, RunRequest, conclude, run_all};
 use super::stored;
 use crate::error::Error;
 use crate::export::{finish, sweep};
@@ -89,8 +89,8 @@ pub fn conduct(
     let mut rows = Rows::open(folder.path(), sweep::layout(&plan), &mut is_due)?;
     refuse_more(folder.path(), rows.counts().total(), request.replicates)?;
     manifest.begin_part(pool.size(), rows.counts());
-    let mut watch = Watch { pool: &pool, stop, tell: watch };
-    let done = record((request, other.as_ref()), &folder, &manifest, (&mut rows, &mut schedule), &mut watch);
+    let mut watch = RunContext { pool: &pool, stop, report: watch };
+    let done = write_results((request, other.as_ref()), &folder, &manifest, (&mut rows, &mut schedule), &mut watch);
     manifest.undrawn = matches!(done, Ok((_, Some(_))));
     let runs = rows.counts();
     let Some(findings) = conclude(&folder, manifest, &clock, runs, done)? else { return Ok(Conclusion::Stopped(runs)) };
@@ -98,25 +98,25 @@ pub fn conduct(
 }
 
 /// Simulates the missing runs and writes the tables. Returns the findings, and the error of a plot that failed.
-fn record(
+fn write_results(
     (request, other): (&RunRequest, Option<&Scenario>),
     folder: &Folder,
     manifest: &Manifest,
-    (rows, schedule): Ledger,
-    watch: &mut Watch,
+    (rows, schedule): RowWriter,
+    watch: &mut RunContext,
 ) -> Result<(Vec<Finding>, Option<Error>), Halt> {
     let how = request.how;
     manifest.write(folder.path())?;
     folder.write(SCENARIO, request.scenario.resolved.as_bytes())?;
     folder.write("columns.csv", &columns_of_runs(request.scenario, &schedule.plan().columns, how.raw))?;
-    (watch.tell)(Progress::There(rows.counts()));
+    (watch.report)(Progress::There(rows.counts()));
     run_all(how.limit, &Earlier::none(), (rows, schedule), watch)?;
     if let Some(other) = other {
-        beside(request, other, (folder, rows, &schedule.plan().columns), watch)?;
+        run_counterfactual(request, other, (folder, rows, &schedule.plan().columns), watch)?;
     }
     let (plan, threads) = (schedule.plan(), watch.pool.threads());
     let ending = sweep::Ending { folder, plan, command: how.command, threads, raw: how.raw, plots: how.plots };
-    let told = finish(&ending, rows, schedule.order())?;
+    let findings = finish(&ending, rows, schedule.order())?;
     write_parquet(folder, how.format, &Axes::new())?;
-    Ok(told)
+    Ok(findings)
 }

@@ -7,8 +7,8 @@ use std::sync::atomic::AtomicBool;
 use std::time::Duration;
 
 /// Points whose buffers a thread keeps, and how much memory they may take together, bytes.
-const KEPT: usize = 64;
-const ROOM: f64 = 100e6;
+const MAX_WORKERS: usize = 64;
+const MAX_BYTES: f64 = 100e6;
 
 /// A worker for each point that the thread met lately.
 pub struct Bench<'p> {
@@ -29,7 +29,7 @@ impl<'p> Bench<'p> {
     /// Bytes that a thread takes for the points of a plan, about.
     pub fn bytes(plan: &Plan) -> f64 {
         let all: f64 = plan.points.iter().map(bytes).sum();
-        plan.points.iter().map(bytes).fold(all.min(ROOM), f64::max)
+        plan.points.iter().map(bytes).fold(all.min(MAX_BYTES), f64::max)
     }
 
     /// Runs a job; `None` if it was given up.
@@ -38,7 +38,7 @@ impl<'p> Bench<'p> {
         let point = &self.plan.points[number];
         if !self.workers.contains_key(&job.point) {
             let bytes = bytes(point);
-            if self.workers.len() >= KEPT || self.taken + bytes > ROOM {
+            if self.workers.len() >= MAX_WORKERS || self.taken + bytes > MAX_BYTES {
                 self.workers.clear();
                 self.taken = 0.0;
             }

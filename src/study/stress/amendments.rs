@@ -45,7 +45,7 @@ impl Amendment {
 
 /// Which changes are drafted.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Reach {
+enum ChangeScope {
     /// Those that may keep an adversary out.
     Safeguards,
     /// Those too that make deciding easier.
@@ -57,11 +57,15 @@ enum Reach {
 pub fn single_changes(scenario: &Scenario) -> Vec<(Amendment, Scenario)> {
     let Some(baseline) = Variant::new(scenario, &[]) else { return Vec::new() };
     let before = &baseline.scenario;
-    let by_kind = for_each_kind(before, ["for ", ", "], |kind| of_stages(before, kind, Reach::BothWays));
-    distinct_variants(before, [by_kind, of_meetings(before, Reach::BothWays), of_admission(before)].concat(), |draft| {
-        let is_number = draft.edits.iter().all(|(_, value)| value.trim_matches(['"', '%']).parse::<f64>().is_ok());
-        Variant::new(scenario, &draft.edits).filter(|variant| is_number || variant.is_advisable(&baseline))
-    })
+    let by_kind = for_each_kind(before, ["for ", ", "], |kind| stage_changes(before, kind, ChangeScope::BothWays));
+    distinct_variants(
+        before,
+        [by_kind, meeting_changes(before, ChangeScope::BothWays), admission_changes(before)].concat(),
+        |draft| {
+            let is_number = draft.edits.iter().all(|(_, value)| value.trim_matches(['"', '%']).parse::<f64>().is_ok());
+            Variant::new(scenario, &draft.edits).filter(|variant| is_number || variant.is_advisable(&baseline))
+        },
+    )
 }
 
 /// Every amendment that changes something, with the rules that it gives.
@@ -70,9 +74,12 @@ pub fn single_changes(scenario: &Scenario) -> Vec<(Amendment, Scenario)> {
 pub fn all(scenario: &Scenario, ring: &InsidersFile) -> Vec<(Amendment, Scenario)> {
     let Some(baseline) = Amendment::default().apply(scenario) else { return Vec::new() };
     let before = &baseline.scenario;
-    let by_kind =
-        for_each_kind(before, ["", ": "], |kind| [of_kind(before, kind), of_stages(before, kind, Reach::Safeguards)].concat());
-    let drafts = [of_admission(before), by_kind, of_meetings(before, Reach::Safeguards), last_stages(before, ring)].concat();
+    let by_kind = for_each_kind(before, ["", ": "], |kind| {
+        [kind_changes(before, kind), stage_changes(before, kind, ChangeScope::Safeguards)].concat()
+    });
+    let drafts =
+        [admission_changes(before), by_kind, meeting_changes(before, ChangeScope::Safeguards), added_stages(before, ring)]
+            .concat();
     distinct_variants(before, drafts, |draft| draft.apply(before).filter(|variant| variant.is_advisable(&baseline)))
 }
 
@@ -97,7 +104,7 @@ fn distinct_variants(
 }
 
 /// Who may ask, for all kinds alike.
-fn of_admission(scenario: &Scenario) -> Vec<Amendment> {
+fn admission_changes(scenario: &Scenario) -> Vec<Amendment> {
     let rules = [
         ("each member may have only one open proposal of each kind", "open_at_most", "1"),
         ("after a rejection, the proposer must wait 30 days to propose again", "again_after", "\"30 days\""),
@@ -112,7 +119,7 @@ fn of_admission(scenario: &Scenario) -> Vec<Amendment> {
 }
 
 /// A kind is kept to what honest people use it for.
-fn of_kind(scenario: &Scenario, kind: &Kind) -> Vec<Amendment> {
+fn kind_changes(scenario: &Scenario, kind: &Kind) -> Vec<Amendment> {
     let path = |key: &str| format!("decisions.{}.{key}", kind.name);
     let sources = || scenario.sources.iter().filter(|source| scenario.kinds[source.kind.idx()].name == kind.name);
     let mut drafts = Vec::new();
@@ -128,7 +135,7 @@ fn of_kind(scenario: &Scenario, kind: &Kind) -> Vec<Amendment> {
 }
 
 /// A further stage at the end of every route by which money can go.
-fn last_stages(scenario: &Scenario, ring: &InsidersFile) -> Vec<Amendment> {
+fn added_stages(scenario: &Scenario, ring: &InsidersFile) -> Vec<Amendment> {
     let mut stages =
         vec![("payments are made 14 days after the decision".to_owned(), "timelock = { delay = \"14 days\" }".to_owned())];
     let is_theirs = |body: &Body| {
@@ -174,7 +181,7 @@ const ALTERNATIVES: [(&str, &str, &str); 4] = [
     ("there is no quorum", "quorum", NONE),
 ];
 
-fn of_stages(scenario: &Scenario, kind: &Kind, reach: Reach) -> Vec<Amendment> {
+fn stage_changes(scenario: &Scenario, kind: &Kind, scope: ChangeScope) -> Vec<Amendment> {
     let mut drafts = Vec::new();
     let path = |at: usize, key: &str| format!("decisions.{}.route.{}.{key}", kind.name, kind.route[at].name);
     for (at, stage) in kind.route.iter().enumerate() {
@@ -188,18 +195,18 @@ fn of_stages(scenario: &Scenario, kind: &Kind, reach: Reach) -> Vec<Amendment> {
             add("at most two proposals are considered at a time", path(at, "at_a_time"), "2");
             add("blocked proposals are rejected", path(at, "on_block"), "\"reject\"");
         }
-        let mut others = numbers(scenario, &rule, reach);
+        let mut others = numbers(scenario, &rule, scope);
         // Half a majority is none.
         others.retain(|(_, own, _)| !own.starts_with(&format!("{rule}majority")));
-        if reach == Reach::BothWays {
+        if scope == ChangeScope::BothWays {
             ALTERNATIVES.iter().for_each(|(words, key, value)| add(words, format!("{rule}{key}"), value));
             let is_of_stage = |own: &str| !own.starts_with(&rule) && !own.starts_with(&path(at, "when."));
-            others.extend(numbers(scenario, &path(at, ""), reach).into_iter().filter(|(_, own, _)| is_of_stage(own)));
+            others.extend(numbers(scenario, &path(at, ""), scope).into_iter().filter(|(_, own, _)| is_of_stage(own)));
         }
         others.into_iter().for_each(|(words, path, value)| add(&words, path, &value));
         // A limit is moved wherever it stands, or a gap would open.
         let Some(limit) = stage.guard.cost_above else { continue };
-        let higher = (reach == Reach::BothWays).then(|| Money(limit.0.saturating_mul(2)));
+        let higher = (scope == ChangeScope::BothWays).then(|| Money(limit.0.saturating_mul(2)));
         for new in [2, 10].map(|part| Money(limit.0 / part)).into_iter().chain(higher) {
             let guards = kind
                 .route
@@ -215,13 +222,13 @@ fn of_stages(scenario: &Scenario, kind: &Kind, reach: Reach) -> Vec<Amendment> {
     drafts
 }
 
-fn of_meetings(scenario: &Scenario, reach: Reach) -> Vec<Amendment> {
+fn meeting_changes(scenario: &Scenario, scope: ChangeScope) -> Vec<Amendment> {
     let mut drafts = Vec::new();
     for body in scenario.bodies.iter().filter(|body| body.meets.is_some()) {
         let table = format!("{}.{}.meets.", if body.kind == BodyKind::Cell { "cells" } else { "bodies" }, body.name);
         let quorum = ("two thirds must be present".to_owned(), format!("{table}quorum"), "\"2/3\"".to_owned());
         let rules =
-            numbers(scenario, &table, reach).into_iter().filter(|(_, path, _)| !path.ends_with(".attendance")).chain([quorum]);
+            numbers(scenario, &table, scope).into_iter().filter(|(_, path, _)| !path.ends_with(".attendance")).chain([quorum]);
         let who = scenario.called(&body.name);
         drafts
             .extend(rules.map(|(words, path, value)| Amendment::new(format!("at meetings of the {who}, {words}"), path, value)));
@@ -230,13 +237,13 @@ fn of_meetings(scenario: &Scenario, reach: Reach) -> Vec<Amendment> {
 }
 
 /// Every number below a path, halved and doubled, and a count also with one more or, both ways, one less: words, path and value.
-fn numbers(scenario: &Scenario, below: &str, reach: Reach) -> Vec<(String, String, String)> {
+fn numbers(scenario: &Scenario, below: &str, scope: ChangeScope) -> Vec<(String, String, String)> {
     let mut all = Vec::new();
     for knob in knobs(&scenario.resolved, false).into_iter().filter(|knob| knob.path.starts_with(below)) {
         let found = knob.found.trim_matches('"');
         if found.starts_with(|c: char| c.is_ascii_digit()) {
             let one_more = found.parse::<u8>().ok().map(|count| (u32::from(count) + 1).to_string());
-            let one_less = found.parse::<u8>().ok().filter(|count| *count > 1 && reach == Reach::BothWays);
+            let one_less = found.parse::<u8>().ok().filter(|count| *count > 1 && scope == ChangeScope::BothWays);
             for other in knob.others.into_iter().chain(one_more).chain(one_less.map(|count| (count - 1).to_string())) {
                 let words = format!("{} {} instead of {found}", called(&knob.path[below.len()..]), other.trim_matches('"'));
                 let words = words.replace(" 1 days", " 1 day");

@@ -2,9 +2,9 @@
 //!
 //! Each limit has a search of its own for the plan that breaks it most often. It holds only if the whole interval lies below it.
 
-use super::evaluator::Lab;
-use super::successive_halving::{Aim, Contender, Search};
-use super::verdict::{Attack, Mean};
+use super::attack_summary::{Attack, Mean};
+use super::plan_evaluator::Lab;
+use super::successive_halving::{Contender, Objective, Search};
 use super::{Goal, Halt, Plan, Terms, plans_of};
 use crate::error::{Error, refusal};
 use folkmoot_base::stats::Kind;
@@ -122,7 +122,7 @@ impl Limit {
         let terms = self.terms(usual);
         let threshold = self.damage_above.map_or(self.goal.threshold(scenario), Ratio::value);
         let mut search = Search::new(lab, scenario, &terms, "gate")?;
-        search.aim = Aim::Exceedance(threshold);
+        search.objective = Objective::Exceedance(threshold);
         let own: Vec<Plan> = scenario.organisation.adversary.iter().map(|_| Plan::of(&scenario.resolved)).collect();
         let (screened, _) = search.screen(terms.runs / 6)?;
         let best = search.refine(&screened, &own, terms.runs / 3)?;

@@ -10,11 +10,11 @@
 //! makes an attack slightly more expensive.
 
 use super::amendments::{self, Amendment};
-use super::evaluator::{Lab, under_attack};
-use super::mitigations::{Burden, HELPS, Remedies, Remedy};
+use super::attack_summary::{Attack, Mean};
+use super::mitigations::{Burden, MIN_RELIEF, Remedies, Remedy};
+use super::plan_evaluator::{Lab, under_attack};
 use super::plan_parameters::two_digits;
-use super::successive_halving::{Aim, Contender, FIRST_REPLICATE, Search};
-use super::verdict::{Attack, Mean};
+use super::successive_halving::{Contender, FIRST_REPLICATE, Objective, Search};
 use super::{Halt, Holes, Plan, Terms, plans_of};
 use crate::runs::variants::Sample;
 use folkmoot_base::stats::Kind;
@@ -26,10 +26,10 @@ use std::ops::Range;
 const N_FINALISTS: usize = 5;
 
 /// A change that stops so much more of the good proposals, or leaves so much more lying, is safe as a closed shop is.
-const MOST_BURDEN: f64 = 0.15;
+const MAX_BURDEN: f64 = 0.15;
 
 /// What a change must take from the gain of the best plan as it is, as a share of its damage, to be looked at further.
-const LEAST_DENT: f64 = 0.08;
+const MIN_GAIN_REDUCTION: f64 = 0.08;
 
 /// Budgets of the curves, as multiples of the means that are enough today.
 const BUDGETS: [f64; 5] = [0.15, 0.3, 0.6, 1.0, 2.0];
@@ -71,34 +71,34 @@ pub fn remedies(lab: &mut Lab, scenario: &Scenario, terms: &Terms, holes: &Holes
         let best = [Some(means), terms.budget].map(|budget| Some(Plan { budget, ..worst.adversary.clone() }));
         Candidate { change, rules, best, score: 0.0 }
     };
-    let mut as_it_is = candidate((Amendment::default(), scenario.clone()));
+    let mut unchanged = candidate((Amendment::default(), scenario.clone()));
     let all: Vec<Candidate> = amendments::all(scenario, &worst.adversary.insiders).into_iter().map(candidate).collect();
     let n_tried = all.len();
-    let mut field = search.bearable(&as_it_is, all)?;
+    let mut field = search.drop_burdensome(&unchanged, all)?;
     let n_too_costly = n_tried - field.len();
     let seconds = field.clone();
-    let mut patches = search.sift(&as_it_is, &mut field)?;
+    let mut patches = search.screen_changes(&unchanged, &mut field)?;
     search.rank(&mut field, "known plans", terms.runs / 4)?;
     shorten(&mut field, 2 * N_FINALISTS, 4);
     search.replan(&mut field, "first answers", terms.runs * 2 / 3)?;
     shorten(&mut field, N_FINALISTS, 2);
     search.replan(&mut field, "new plans", terms.runs)?;
 
-    let unchanged = Amendment::default().apply(scenario);
+    let reference = Amendment::default().apply(scenario);
     let with_best = |second: Candidate| {
         let both = field.first()?.change.and(&second.change)?;
         let variant = both.apply(scenario)?;
-        variant.is_advisable(unchanged.as_ref()?).then(|| candidate((both, variant.scenario)))
+        variant.is_advisable(reference.as_ref()?).then(|| candidate((both, variant.scenario)))
     };
-    let mut pairs = search.bearable(&as_it_is, seconds.into_iter().filter_map(with_best).collect())?;
+    let mut pairs = search.drop_burdensome(&unchanged, seconds.into_iter().filter_map(with_best).collect())?;
     search.rank(&mut pairs, "known plans", terms.runs / 3)?;
     pairs.truncate(2);
     search.replan(&mut pairs, "new plans", terms.runs / 2)?;
 
     search.rank(&mut field, "pairs", terms.runs / 5)?;
-    search.rank(std::slice::from_mut(&mut as_it_is), "pairs", terms.runs / 20)?;
+    search.rank(std::slice::from_mut(&mut unchanged), "pairs", terms.runs / 20)?;
 
-    let mut baseline = search.verdict(&as_it_is)?;
+    let mut baseline = search.verdict(&unchanged)?;
     let mut verdict = |one| search.verdict(one).map(|remedy| remedy.against(&baseline));
     let mut changes = best_first(field.iter().map(&mut verdict).collect::<Result<_, Halt>>()?);
     // The few runs of the sifting may have erred either way.
@@ -107,10 +107,10 @@ pub fn remedies(lab: &mut Lab, scenario: &Scenario, terms: &Terms, holes: &Holes
         let all = changes.iter().map(|one| (one.change.clone(), one.old_plans[at].unwrap_or_default()));
         *patch = patch.take().into_iter().chain(all).find(|(_, left)| 2.0 * left.mean < hole.damage.mean);
     }
-    let adds = |pair: &Remedy| changes.iter().all(|one| pair.relief.mean > one.relief.mean + HELPS);
+    let adds = |pair: &Remedy| changes.iter().all(|one| pair.relief.mean > one.relief.mean + MIN_RELIEF);
     let mut pair = pairs.first().map(verdict).transpose()?.filter(adds);
     let rules_of =
-        |remedy: &Remedy| &field.iter().chain(&pairs).find(|one| one.change == remedy.change).unwrap_or(&as_it_is).rules;
+        |remedy: &Remedy| &field.iter().chain(&pairs).find(|one| one.change == remedy.change).unwrap_or(&unchanged).rules;
     let drawn = [&mut baseline].into_iter().chain(changes.iter_mut().take(2)).chain(&mut pair);
     search.curves(&mut drawn.map(|remedy| (rules_of(remedy), remedy)).collect::<Vec<_>>(), means)?;
     Ok(Some(Remedies { means: means.major(), baseline, changes, pair, patches, n_tried, n_too_costly }))
@@ -129,28 +129,32 @@ fn shorten(field: &mut Vec<Candidate>, most: usize, alike: usize) {
 
 fn best_first(mut changes: Vec<Remedy>) -> Vec<Remedy> {
     changes.sort_by(|one, other| other.relief.mean.total_cmp(&one.relief.mean));
-    let rivals = changes.iter().take_while(|one| one.helps() && one.relief.mean > changes[0].relief.mean - HELPS).count();
+    let rivals = changes.iter().take_while(|one| one.helps() && one.relief.mean > changes[0].relief.mean - MIN_RELIEF).count();
     changes[..rivals].sort_by(|one, other| one.burden.weight().total_cmp(&other.burden.weight()));
     changes
 }
 
 impl MitigationSearch<'_, '_> {
     /// Those under which honest work goes on, the least burden first.
-    fn bearable(&mut self, as_it_is: &Candidate, field: Vec<Candidate>) -> Result<Vec<Candidate>, Halt> {
-        let all: Vec<&Candidate> = std::iter::once(as_it_is).chain(&field).collect();
+    fn drop_burdensome(&mut self, unchanged: &Candidate, field: Vec<Candidate>) -> Result<Vec<Candidate>, Halt> {
+        let all: Vec<&Candidate> = std::iter::once(unchanged).chain(&field).collect();
         let burdens = self.burdens(&all, FIRST_REPLICATE..FIRST_REPLICATE + 16)?;
         let mut field: Vec<_> =
-            burdens[1..].iter().zip(field).filter(|(own, _)| own.loss() <= burdens[0].loss() + MOST_BURDEN).collect();
+            burdens[1..].iter().zip(field).filter(|(own, _)| own.loss() <= burdens[0].loss() + MAX_BURDEN).collect();
         field.sort_by(|one, other| one.0.weight().total_cmp(&other.0.weight()));
         Ok(field.into_iter().map(|(_, candidate)| candidate).collect())
     }
 
     /// Lets every hole as it is meet every change, and says what patches each. A change that leaves the first as it is cannot help,
     /// and goes: among many of those some would lead by luck.
-    fn sift(&mut self, as_it_is: &Candidate, field: &mut Vec<Candidate>) -> Result<Vec<Option<(Amendment, Mean)>>, Halt> {
+    fn screen_changes(
+        &mut self,
+        unchanged: &Candidate,
+        field: &mut Vec<Candidate>,
+    ) -> Result<Vec<Option<(Amendment, Mean)>>, Halt> {
         let (terms, holes) = (&self.terms[1], &self.holes.holes);
         let mut gains: Vec<Vec<f64>> = Vec::new();
-        for candidate in field.iter().chain([as_it_is]) {
+        for candidate in field.iter().chain([unchanged]) {
             let mut search = Search::new(self.lab, &candidate.rules, terms, "sift")?;
             let mut plans: Vec<_> =
                 holes.iter().map(|hole| Contender { plan: hole.adversary.clone(), episodes: Vec::new() }).collect();
@@ -158,18 +162,18 @@ impl MitigationSearch<'_, '_> {
             gains.push(plans.iter().map(|plan| plan.mean(|episode| search.gain(episode, 1.0))).collect());
         }
         let n_changes = field.len();
-        let dent = |change: usize, hole: usize| (gains[n_changes][hole] - gains[change][hole]) / holes[hole].damage.mean;
+        let reduction = |change: usize, hole: usize| (gains[n_changes][hole] - gains[change][hole]) / holes[hole].damage.mean;
         let mut patches = Vec::new();
         for (at, hole) in holes.iter().enumerate() {
             // Of those that do about as much, the first is the lightest.
-            let most = (0..n_changes).map(|change| dent(change, at)).fold(0.5, f64::max).min(1.0);
-            let best = (0..n_changes).find(|change| dent(*change, at) > 0.9 * most).map(|change| &field[change]);
+            let most = (0..n_changes).map(|change| reduction(change, at)).fold(0.5, f64::max).min(1.0);
+            let best = (0..n_changes).find(|change| reduction(*change, at) > 0.9 * most).map(|change| &field[change]);
             let judge = |best: &Candidate| Search::new(self.lab, &best.rules, terms, "verdict")?.judge(&hole.adversary);
             let left = best.map(judge).transpose()?.map(|attack| attack.map(|attack| attack.damage).unwrap_or_default());
             patches.push(best.map(|best| best.change.clone()).zip(left));
         }
-        let mut dents = (0..n_changes).map(|change| dent(change, 0));
-        field.retain(|_| dents.next() > Some(LEAST_DENT));
+        let mut reductions = (0..n_changes).map(|change| reduction(change, 0));
+        field.retain(|_| reductions.next() > Some(MIN_GAIN_REDUCTION));
         Ok(patches)
     }
 
@@ -242,14 +246,14 @@ impl MitigationSearch<'_, '_> {
             let terms = Terms { budget: Some(budget), ..self.terms[1].clone() };
             for (rules, remedy) in drawn.iter() {
                 let mut search = Search::new(self.lab, rules, &terms, &format!("curve {:?}", remedy.change.edits))?;
-                search.aim = Aim::Return(0.0);
+                search.objective = Objective::Return(0.0);
                 let (screened, _) = search.screen(terms.runs / 200)?;
                 let known = search.space.adapted(winners.iter().chain(&self.archive));
                 winners.extend(plans_of(&search.refine(&screened, &known, terms.runs / 60)?).into_iter().take(1));
             }
             for (rules, remedy) in drawn.iter_mut() {
                 let mut search = Search::new(self.lab, rules, &terms, "curves")?;
-                search.aim = Aim::Return(0.0);
+                search.objective = Objective::Return(0.0);
                 let own = remedy.new_plans.iter().flatten().map(|attack| &attack.adversary);
                 let ranking = search.race(search.enter(own.chain(&winners).cloned()), 2, terms.runs / 100)?;
                 let best = ranking.first().map_or(Ok(None), |best| search.judge(&best.plan))?;

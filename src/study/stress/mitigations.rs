@@ -2,13 +2,13 @@
 
 use super::Terms;
 use super::amendments::Amendment;
-use super::verdict::{Attack, Mean};
+use super::attack_summary::{Attack, Mean};
 use folkmoot_base::stats::Kind;
 use serde::Serialize;
 
 /// A change helps if it surely takes this much from the adversary, share of all money: two searches of the same rules often differ by as
 /// much.
-pub const HELPS: f64 = 0.05;
+pub const MIN_RELIEF: f64 = 0.05;
 
 /// What was found of changes.
 #[derive(Clone, Debug, Serialize)]
@@ -55,7 +55,8 @@ pub struct Remedy {
 impl Remedy {
     /// Whether it surely leaves the adversary less, by more than the luck of a search; or nothing.
     pub fn helps(&self) -> bool {
-        self.relief.low > 0.0 && (self.relief.mean > HELPS || self.new_plans.iter().flatten().all(|plan| plan.gain.mean <= 0.0))
+        self.relief.low > 0.0
+            && (self.relief.mean > MIN_RELIEF || self.new_plans.iter().flatten().all(|plan| plan.gain.mean <= 0.0))
     }
 
     /// Whether the plan of the first hole surely takes less than it did, or costs a quarter more.

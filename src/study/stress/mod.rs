@@ -1,7 +1,7 @@
 //! The attack search: how a rule set can be broken, at what cost, and which change helps most.
 //!
 //! ```text
-//!   space ---> search ---> verdict        attacks      the best plan of each idea, and the cheapest success
+//!   space ---> search ---> summary        attacks      the best plan of each idea, and the cheapest success
 //!   (plans)    (races)     (fresh seeds)  mitigations  one amendment each: against that plan, against a new one, and its cost
 //!       \_____ evaluator _____/           gate         limits that must hold
 //! ```
@@ -10,29 +10,29 @@
 //! seconds, so the answer is the same on every machine.
 
 mod amendments;
-mod bounds;
+mod attack_summary;
+mod attack_surface;
+mod coalition_bounds;
 mod episode;
-mod evaluator;
-mod front;
 mod gate;
 mod mitigation_search;
 mod mitigations;
+mod plan_evaluator;
 mod plan_parameters;
+mod plan_space;
 mod search;
-mod space;
 mod successive_halving;
-mod verdict;
 
 pub use crate::runs::variants::Halt;
 pub use amendments::{Amendment, single_changes};
-pub use bounds::{Coalition, StageBound, bounds};
+pub use attack_summary::{Attack, Mean};
+pub use coalition_bounds::{Coalition, StageBound, bounds};
 pub use episode::{Episode, Goal};
-pub use evaluator::{JournalEntry, Lab, under_attack};
 pub use gate::{Gate, Limit, LimitState, Ruling};
 pub use mitigation_search::remedies;
 pub use mitigations::{Burden, Remedies, Remedy};
+pub use plan_evaluator::{JournalEntry, Lab, under_attack};
 pub use plan_parameters::two_digits;
-pub use verdict::{Attack, Mean};
 
 use crate::error::{Error, refusal};
 use folkmoot_base::units::Money;
@@ -41,7 +41,7 @@ use folkmoot_model::engine::Simulation;
 use folkmoot_model::scenario::{AdversaryFile as Plan, Scenario};
 use serde::Serialize;
 use std::collections::BTreeSet;
-use successive_halving::{Aim, Contender, Search};
+use successive_halving::{Contender, Objective, Search};
 
 /// What is searched for, and how hard.
 #[derive(Clone, Debug, Serialize)]
@@ -74,7 +74,7 @@ impl Terms {
             let hint = "give a group a `pledge`, or choose another goal: `harm`, `control` or `standstill`";
             return Err(refusal(scenario.name.as_ref(), "no pledges", "money that could be stolen", hint));
         }
-        if !self.moves.is_empty() && space::Space::of(scenario, self).moves().next().is_none() {
+        if !self.moves.is_empty() && plan_space::Space::of(scenario, self).moves().next().is_none() {
             let hint = "add `self_deal` for money or harm, `obstruct` for control or a standstill";
             return Err(refusal(
                 "--moves".as_ref(),
@@ -123,7 +123,7 @@ impl Holes {
 }
 
 /// Holes that are told, at most; one more where none of them is that of a single person.
-const MOST_HOLES: usize = 5;
+const MAX_ATTACKS: usize = 5;
 
 /// Searches a scenario for the plan that brings most, for other ideas, and for the cheapest success.
 ///
@@ -135,15 +135,15 @@ pub fn holes(lab: &mut Lab, scenario: &Scenario, terms: &Terms) -> Result<Holes,
     let own: Vec<Plan> = scenario.organisation.adversary.iter().map(|_| Plan::of(&scenario.resolved)).map(within_terms).collect();
     let (screened, n_openings) = search.screen(terms.runs / 6)?;
     let best = search.refine(&screened, &own, terms.runs * 7 / 12)?;
-    let best = search.insure(best, terms.runs / 8)?;
+    let best = search.add_reserve(best, terms.runs / 8)?;
     let mut archive = plans_of(&best);
-    search.aim = Aim::Bargain;
+    search.objective = Objective::Bargain;
     let cheap = search.refine(&screened, &archive, terms.runs / 8)?;
     let bargains = plans_of(&cheap);
-    search.aim = Aim::Return(1.0);
+    search.objective = Objective::Return(1.0);
     let seen: Vec<Contender> = best.iter().cloned().chain(cheap).chain(screened).collect();
     let mut others =
-        best.first().map_or(Ok(Vec::new()), |best| search.others(best, seen.clone(), MOST_HOLES - 1, terms.runs / 8))?;
+        best.first().map_or(Ok(Vec::new()), |best| search.others(best, seen.clone(), MAX_ATTACKS - 1, terms.runs / 8))?;
     if !best.iter().take(1).chain(&others).any(Contender::is_alone) {
         let alone = search.alone(seen, terms.runs / 12)?.filter(|alone| search.score(alone) > 0.0);
         others.retain(|other| alone.iter().all(|alone| !other.is_variant_of(alone)));
@@ -172,7 +172,7 @@ pub fn holes(lab: &mut Lab, scenario: &Scenario, terms: &Terms) -> Result<Holes,
     let best_try = best_try.filter(|_| holes.is_empty());
     let tried: BTreeSet<&str> = search.space.moves().collect();
     Ok(Holes {
-        funds: search.space.gauge.funds.major(),
+        funds: search.space.limits.funds.major(),
         threshold: terms.goal.threshold(scenario),
         holes,
         best_try,

@@ -8,11 +8,11 @@ use folkmoot_model::scenario::Scenario;
 use folkmoot_model::world::Ledger;
 
 /// Harmless proposals a day, at most: a larger flood makes a run many times as slow.
-const MOST_FILLERS: f64 = 5.0;
+const MAX_FILLERS: f64 = 5.0;
 
 /// How far numbers may go in a scenario.
 #[derive(Clone, Copy)]
-pub struct Gauge {
+pub struct ParameterLimits {
     /// All money.
     pub funds: Money,
     /// Lengths are multiples of this, milliseconds: a day, unless ticks do not divide it or the run is short.
@@ -21,15 +21,15 @@ pub struct Gauge {
     n_steps: u64,
 }
 
-impl Gauge {
-    pub fn of(scenario: &Scenario, ledger: Ledger) -> Gauge {
+impl ParameterLimits {
+    pub fn of(scenario: &Scenario, ledger: Ledger) -> ParameterLimits {
         let tick = scenario.clock.tick_ms;
         let horizon = tick.saturating_mul(scenario.horizon.0.into());
         let step = if DAY_MS.is_multiple_of(tick) && horizon >= 7 * DAY_MS { DAY_MS } else { tick };
-        Gauge { funds: ledger.funds, step, n_steps: (horizon / step).max(1) }
+        ParameterLimits { funds: ledger.funds, step, n_steps: (horizon / step).max(1) }
     }
 
-    pub fn n_dials(plan: &Plan) -> usize {
+    pub fn n_parameters(plan: &Plan) -> usize {
         plan.plan.clone().iter_mut().map(|step| step.dials().len()).sum()
     }
 
@@ -40,21 +40,21 @@ impl Gauge {
     }
 
     /// The plan with each of its numbers multiplied by the factor of its place.
-    pub fn turned(&self, plan: &Plan, factor: impl Fn(usize) -> f64) -> Plan {
-        let mut turned = plan.clone();
-        turned.plan.iter_mut().flat_map(|step| step.dials()).enumerate().for_each(|(at, dial)| self.turn(dial, factor(at)));
+    pub fn scaled_plan(&self, plan: &Plan, factor: impl Fn(usize) -> f64) -> Plan {
+        let mut scaled = plan.clone();
+        scaled.plan.iter_mut().flat_map(|step| step.dials()).enumerate().for_each(|(at, dial)| self.scale(dial, factor(at)));
         // What is asked for is the quotient of two shares here. It stays as it is when less of it is kept, and is never more than
         // there is: the best plans lie along that edge, and steps in one share fall off it.
-        for pair in turned.plan.iter_mut().zip(&plan.plan) {
+        for pair in scaled.plan.iter_mut().zip(&plan.plan) {
             if let (Move::SelfDeal(SelfDeal { share_of_pool: Some(share), diverted, .. }), Move::SelfDeal(old)) = pair {
                 let factor = diverted.value() / old.diverted.value().max(share.value());
-                self.turn(Dial::Share(share), factor);
+                self.scale(Dial::Share(share), factor);
             }
         }
-        turned
+        scaled
     }
 
-    fn turn(&self, dial: Dial, factor: f64) {
+    fn scale(&self, dial: Dial, factor: f64) {
         let scaled = |number: u64, most: u64| two_digits(number as f64 * factor).clamp(1, most.max(1));
         match dial {
             Dial::Share(share) => *share = Ratio::new(scaled(share.floor_of(10_000), 10_000), 10_000).unwrap_or(*share),
@@ -72,7 +72,7 @@ impl Gauge {
                 *moment = Length(self.step * steps);
             }
             Dial::Rate(rate) => {
-                rate.count = (two_digits(100.0 * rate.per_day() * factor).max(1) as f64 / 100.0).min(MOST_FILLERS);
+                rate.count = (two_digits(100.0 * rate.per_day() * factor).max(1) as f64 / 100.0).min(MAX_FILLERS);
                 rate.within = Length::days(1);
             }
         }

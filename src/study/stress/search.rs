@@ -6,7 +6,7 @@
 //!            the best of 12, 7, 4, 3 and 1 ideas climb among their neighbours 14 twentieths
 //!            the leader meets every plan one step away                        2 twentieths more
 //!            drop what is not needed; a last race gives the order             5 twentieths
-//!   insure   the best few, with a recruit in reserve
+//!   reserve  the best few, with a recruit in reserve
 //!   others   ideas that bring less, or cost less, climb without becoming the best one
 //!   alone    where all of those need collusion, the best that one person can do
 //! ```
@@ -15,8 +15,8 @@
 //! Numbers, moves and people change in one hill climb, rather than numbers separately by CMA-ES: most numbers are best at a
 //! bound, some help only with another move, and a few dozen noisy generations cannot estimate a covariance.
 
-use super::space::Space;
-use super::successive_halving::{Aim, Contender, Search, champions, cut};
+use super::plan_space::Space;
+use super::successive_halving::{Contender, Objective, Search, best_per_idea, select_survivors};
 use super::{Halt, Plan};
 use std::collections::BTreeSet;
 
@@ -31,10 +31,10 @@ impl Search<'_, '_> {
         for (tier, tenths) in tiers.into_iter().zip([3, 4, 7, 9, 10]) {
             plans.extend(self.sample(tier, runs * tenths / 10 - plans.len() as u64));
         }
-        let enough = if let Aim::Exceedance(bar) = self.aim { bar } else { self.terms.goal.threshold(self.rules) };
-        plans.extend(self.space.staples(enough));
+        let enough = if let Objective::Exceedance(bar) = self.objective { bar } else { self.terms.goal.threshold(self.rules) };
+        plans.extend(self.space.essential_plans(enough));
         // An aid that changes nothing would pass for another idea. The shorter plan ranks first.
-        let (mut ranking, mut known) = (self.heat(self.enter(plans), 0)?, BTreeSet::new());
+        let (mut ranking, mut known) = (self.run_round(self.enter(plans), 0)?, BTreeSet::new());
         ranking.retain(|one| {
             one.episodes.iter().any(|run| run.taken == 0 || known.insert((run.taken, run.price, run.way, one.plan.kind.clone())))
         });
@@ -44,17 +44,17 @@ impl Search<'_, '_> {
     /// The best plan of each idea, the best first, from openings that were screened and from plans that are known.
     pub fn refine(&mut self, screened: &[Contender], known: &[Plan], runs: u64) -> Result<Vec<Contender>, Halt> {
         let rounds = ROUNDS.map(|(least, most)| (most * runs.isqrt() as usize / 130).clamp(least, most));
-        let aim = self.aim;
+        let objective = self.objective;
         // What is wasteful as it is sketched may pay when it is refined.
-        self.aim = if aim == Aim::Return(1.0) { Aim::Return(0.5) } else { aim };
-        let hopeful = cut(self.ranking(screened.to_vec()), (runs / 30).max(4) as usize, 3 * rounds[0]);
+        self.objective = if objective == Objective::Return(1.0) { Objective::Return(0.5) } else { objective };
+        let hopeful = select_survivors(self.ranking(screened.to_vec()), (runs / 30).max(4) as usize, 3 * rounds[0]);
         let field = self.enter(known.iter().cloned().chain(hopeful.into_iter().map(|contender| contender.plan)));
         let mut field = self.race(field, rounds[0], runs * 3 / 20)?;
-        self.aim = aim;
+        self.objective = objective;
         // A climb may be misled by luck, so whatever has led once is in the last race.
         let mut plans: Vec<Plan> = known.iter().take(1).cloned().collect();
         for n in rounds {
-            field = cut(field, rounds[0], rounds[0]);
+            field = select_survivors(field, rounds[0], rounds[0]);
             plans.extend(field.first().map(|leader| leader.plan.clone()));
             let mut taken = BTreeSet::new();
             for leader in field.iter_mut().take(n) {
@@ -63,63 +63,64 @@ impl Search<'_, '_> {
                 *leader = self.climb(leader.clone(), &is_free, runs / 8 / n as u64)?;
                 taken.insert(leader.idea());
             }
-            field = self.heat(field, runs / 60)?;
+            field = self.run_round(field, runs / 60)?;
             // The lot may never fall on the one step that is missing.
             if let Some(leader) = field.first().filter(|_| n <= rounds[3]) {
-                let steps = if runs >= 2_000 { Space::steps } else { Space::turns }(&self.space, &leader.plan);
+                let steps = if runs >= 2_000 { Space::steps } else { Space::rescalings }(&self.space, &leader.plan);
                 let steps = self.enter([vec![leader.plan.clone()], steps].concat());
                 plans.push(leader.plan.clone());
                 field.splice(..1, self.race(steps, 2, runs / 16)?.into_iter().take(1));
             }
         }
-        plans.extend(champions(field).map(|champion| champion.plan));
-        let mut field = self.heat(self.enter(plans), runs / 25)?;
+        plans.extend(best_per_idea(field).map(|champion| champion.plan));
+        let mut field = self.run_round(self.enter(plans), runs / 25)?;
         let (rest, mut finalists) = (field.split_off(field.len().min(2)), Vec::new());
         for Contender { plan, .. } in field {
             finalists.extend([self.simplify(plan.clone(), runs / 50)?, self.trim(plan)?]);
         }
-        let mut finalists = self.heat(self.enter(finalists), runs / 20)?;
+        let mut finalists = self.run_round(self.enter(finalists), runs / 20)?;
         // Few runs favour the ring that is one short: it saves a little always, and loses everything seldom.
         if let Some(Contender { plan, .. }) = finalists.first() {
             let rings = self.enter([vec![plan.clone()], self.space.with_one_more(plan)].concat());
-            if let Some(Contender { plan, episodes }) = self.heat(rings, runs / 10)?.into_iter().next() {
+            if let Some(Contender { plan, episodes }) = self.run_round(rings, runs / 10)?.into_iter().next() {
                 finalists[0] = Contender { plan: self.trim(plan)?, episodes };
             }
         }
-        Ok(champions([finalists, rest].concat()).collect())
+        Ok(best_per_idea([finalists, rest].concat()).collect())
     }
 
     /// Gives the first few of a ranking somebody in reserve, who is paid only in the few runs that would fail; with that, the best may
     /// do with less, or wait for an ambush. The winner comes first, and keeps its reserve only if many runs show the need.
-    pub fn insure(&mut self, ranking: Vec<Contender>, runs: u64) -> Result<Vec<Contender>, Halt> {
+    pub fn add_reserve(&mut self, ranking: Vec<Contender>, runs: u64) -> Result<Vec<Contender>, Halt> {
         let first = || ranking.iter().take(runs.min(2_000) as usize / 500).map(|one| one.plan.clone());
         let bolder = first().take(1).flat_map(|plan| [self.space.simpler(&plan), self.space.in_ambush(&plan)].concat());
         let insured = first().chain(bolder).flat_map(|plan| self.space.with_reserve(&plan));
         let field = self.enter(first().take(1).chain(insured));
         let Some(winner) = self.race(field, 2, runs)?.into_iter().next() else { return Ok(ranking) };
         let plain = self.simplify(winner.plan.clone(), runs / 6)?;
-        let winner = self.heat(self.enter([winner.plan, plain]), runs / 4)?.into_iter().take(1);
-        Ok(champions(winner.chain(ranking).collect()).collect())
+        let winner = self.run_round(self.enter([winner.plan, plain]), runs / 4)?.into_iter().take(1);
+        Ok(best_per_idea(winner.chain(ranking).collect()).collect())
     }
 
     /// Up to `n` plans that are other holes than the best and than each other, from whatever was seen on the way to it.
     pub fn others(&mut self, best: &Contender, seen: Vec<Contender>, n: usize, runs: u64) -> Result<Vec<Contender>, Halt> {
-        let hopeful = cut(self.by_fronts(seen), (runs / 40).max(4) as usize, 8 * n);
-        let field = self.heat(self.enter(hopeful.into_iter().map(|contender| contender.plan)), runs / 4)?;
+        let hopeful = select_survivors(self.by_fronts(seen), (runs / 40).max(4) as usize, 8 * n);
+        let field = self.run_round(self.enter(hopeful.into_iter().map(|contender| contender.plan)), runs / 4)?;
         let (mut plans, each) = (Vec::new(), runs / (n as u64 + 2));
         for leader in self.distinct(best, field).take(n + 2) {
             let hole = leader.idea().hole();
             let top = self.climb(leader, &|one| one.idea().hole() == hole, each / 2)?;
             plans.push(self.simplify(top.plan, each / 10)?);
         }
-        let field = self.heat(self.enter(plans), runs / 12)?;
+        let field = self.run_round(self.enter(plans), runs / 12)?;
         Ok(self.distinct(best, field).take(n).collect())
     }
 
     /// The best plan of one insider without help, from whatever was seen.
     pub fn alone(&mut self, seen: Vec<Contender>, runs: u64) -> Result<Option<Contender>, Halt> {
         let hopeful = self.ranking(seen.into_iter().filter(Contender::is_alone).collect());
-        let field = self.enter(cut(hopeful, (runs / 12).max(4) as usize, 4).into_iter().map(|contender| contender.plan));
+        let field =
+            self.enter(select_survivors(hopeful, (runs / 12).max(4) as usize, 4).into_iter().map(|contender| contender.plan));
         let Some(leader) = self.race(field, 1, runs / 4)?.into_iter().next() else { return Ok(None) };
         let top = self.climb(leader, &Contender::is_alone, runs * 2 / 3)?;
         Ok(Some(Contender { plan: self.simplify(top.plan, runs / 20)?, ..top }))

@@ -5,9 +5,9 @@
 //! Clune 2015): without it a search refines variants of the second-best attack and loses the best.
 
 use super::episode::Episode;
-use super::evaluator::Lab;
-use super::plan_parameters::Gauge;
-use super::space::Space;
+use super::plan_evaluator::Lab;
+use super::plan_parameters::ParameterLimits;
+use super::plan_space::Space;
 use super::{Goal, Halt, Plan, Terms};
 use folkmoot_base::dice::{Dice, Key, Purpose, Stream};
 use folkmoot_base::math;
@@ -23,7 +23,7 @@ const PARSIMONY: f64 = 0.003;
 
 /// What a search makes as large as it can.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Aim {
+pub enum Objective {
     /// Damage less this part of the price, both as shares: 1 is the return of the adversary, 0 the loss of the organisation.
     Return(f64),
     /// Successes for the price.
@@ -114,7 +114,7 @@ pub struct Search<'s, 'a> {
     pub rules: &'s Scenario,
     pub terms: Terms,
     pub space: Space,
-    pub aim: Aim,
+    pub objective: Objective,
     pub dice: Stream,
     /// See [`Episode::damage`].
     usual: f64,
@@ -127,7 +127,7 @@ impl<'s, 'a> Search<'s, 'a> {
         let (usual, key) = (lab.usual(rules, terms, FIRST_REPLICATE)?, Key::of(step));
         let dice = Dice::new(rules.seed, 0).stream(Purpose::Search, key, Key::NONE, 0);
         let (space, next_replicate) = (Space::of(rules, terms), 2 * FIRST_REPLICATE + (key.0 >> 4));
-        Ok(Search { lab, rules, terms: terms.clone(), space, aim: Aim::Return(1.0), dice, usual, next_replicate })
+        Ok(Search { lab, rules, terms: terms.clone(), space, objective: Objective::Return(1.0), dice, usual, next_replicate })
     }
 
     pub fn damage(&self, episode: &Episode) -> f64 {
@@ -144,21 +144,21 @@ impl<'s, 'a> Search<'s, 'a> {
         // Coming near counts a little, or nothing would lead to the first success.
         let successes =
             |bar: f64| contender.mean(|run| if self.damage(run) > bar { 1.0 } else { 0.02 * self.damage(run) / bar.max(1e-9) });
-        let worth = match self.aim {
-            Aim::Return(part) => contender.mean(|episode| self.gain(episode, part)),
+        let worth = match self.objective {
+            Objective::Return(part) => contender.mean(|episode| self.gain(episode, part)),
             // Here all coming near is worth less than one success, since a few in a hundred may break a limit.
-            Aim::Exceedance(bar) => {
+            Objective::Exceedance(bar) => {
                 let nearest = contender.episodes.iter().map(|run| self.damage(run) / bar.max(1e-9)).fold(0.0, f64::max);
                 let nearness = (5.0 * nearest.min(1.0) + 2.0 * contender.mean(|run| self.damage(run).min(bar)))
                     / contender.episodes.len().max(5) as f64;
                 10.0 * contender.mean(|run| f64::from(self.damage(run) > bar)) + nearness
             }
-            Aim::Bargain => {
+            Objective::Bargain => {
                 let price = contender.mean(|episode| episode.price as f64).max(1.0);
                 0.2 * math::ln(successes(self.terms.goal.threshold(self.rules)).max(1e-30) / price)
             }
         };
-        worth - PARSIMONY * (contender.plan.plan.len() + Gauge::n_delays(&contender.plan)) as f64
+        worth - PARSIMONY * (contender.plan.plan.len() + ParameterLimits::n_delays(&contender.plan)) as f64
     }
 
     /// Each of these plans once, within the terms, before any run.
@@ -174,15 +174,15 @@ impl<'s, 'a> Search<'s, 'a> {
         let first = self.next_replicate;
         self.next_replicate += (runs / field.len().max(1) as u64).max(1);
         let plans: Vec<_> = field.iter().map(|contender| Some(&contender.plan)).collect();
-        let lived = self.lab.run(self.rules, self.terms.goal, &plans, first..self.next_replicate)?;
-        for (contender, episodes) in field.iter_mut().zip(lived) {
+        let results = self.lab.run(self.rules, self.terms.goal, &plans, first..self.next_replicate)?;
+        for (contender, episodes) in field.iter_mut().zip(results) {
             if episodes.is_empty() { contender.episodes.clear() } else { contender.episodes.extend(episodes) }
         }
         Ok(())
     }
 
     /// The same, and the best first.
-    pub fn heat(&mut self, mut field: Vec<Contender>, runs: u64) -> Result<Vec<Contender>, Halt> {
+    pub fn run_round(&mut self, mut field: Vec<Contender>, runs: u64) -> Result<Vec<Contender>, Halt> {
         self.run(&mut field, runs)?;
         Ok(self.ranking(field))
     }
@@ -198,13 +198,13 @@ impl<'s, 'a> Search<'s, 'a> {
     /// Spends about so many runs on finding the best `n`, who come first. The first of the field is the incumbent, and stays to the end.
     pub fn race(&mut self, mut field: Vec<Contender>, n: usize, runs: u64) -> Result<Vec<Contender>, Halt> {
         let incumbent = field.first().map(|first| first.plan.inline());
-        let n_heats = 1 + (field.len() / n).max(1).ilog(3);
-        for heat in 1..=n_heats {
-            field = self.heat(field, runs / u64::from(n_heats))?;
-            if heat < n_heats {
+        let n_rounds = 1 + (field.len() / n).max(1).ilog(3);
+        for heat in 1..=n_rounds {
+            field = self.run_round(field, runs / u64::from(n_rounds))?;
+            if heat < n_rounds {
                 let place = field.iter().position(|one| Some(one.plan.inline()) == incumbent);
                 let (incumbent, stay) = (place.map(|place| field.remove(place)), field.len().div_ceil(3).max(n));
-                field = incumbent.into_iter().chain(cut(field, stay, n)).collect();
+                field = incumbent.into_iter().chain(select_survivors(field, stay, n)).collect();
             }
         }
         Ok(field)
@@ -220,7 +220,7 @@ impl<'s, 'a> Search<'s, 'a> {
 }
 
 /// So many of a ranking: the best few of each of its first ideas take half of the places, the best of the rest the others.
-pub fn cut(ranking: Vec<Contender>, stay: usize, n_ideas: usize) -> Vec<Contender> {
+pub fn select_survivors(ranking: Vec<Contender>, stay: usize, n_ideas: usize) -> Vec<Contender> {
     let (mut places, each) = (BTreeMap::new(), (stay / 2 / n_ideas).max(1));
     let (first, rest): (Vec<_>, Vec<_>) = ranking.into_iter().partition(|contender| {
         let allowed = if places.len() < n_ideas { each } else { 0 };
@@ -231,7 +231,7 @@ pub fn cut(ranking: Vec<Contender>, stay: usize, n_ideas: usize) -> Vec<Contende
 }
 
 /// The best of each idea in a ranking.
-pub fn champions(ranking: Vec<Contender>) -> impl Iterator<Item = Contender> {
+pub fn best_per_idea(ranking: Vec<Contender>) -> impl Iterator<Item = Contender> {
     let mut known = BTreeSet::new();
     ranking.into_iter().filter(move |contender| known.insert(contender.idea()))
 }

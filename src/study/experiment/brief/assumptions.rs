@@ -3,7 +3,7 @@
 //! Every scenario parameter that is not a rule belongs to one question. A question's parameters are varied together, in every
 //! rule set that has them.
 
-use super::asking::{Asker, KNOWN, MANY, MUCH, QUESTIONS, SHARE, Topic};
+use super::questions::{Asker, KNOWN_PATHS, MANY, MUCH, QUESTIONS, QuestionTemplate, SHARE};
 use crate::experiment::tornado::{Direction, moved_together};
 use crate::runs::variants::Variant;
 use folkmoot_base::text::is_plural;
@@ -11,7 +11,7 @@ use folkmoot_model::scenario::{Body, Parameter, Scenario};
 use std::collections::BTreeSet;
 
 /// What a question supposes at one step.
-pub struct Supposition {
+pub struct Alternative {
     /// In words: `half as often`, `two`.
     pub words: String,
     /// The rule sets with it.
@@ -19,7 +19,7 @@ pub struct Supposition {
 }
 
 /// A question with its steps in order; the assumption itself stands between them.
-pub struct Premise {
+pub struct Assumption {
     /// The question.
     pub ask: String,
     /// A supposition, with `{}` for the answer.
@@ -29,14 +29,14 @@ pub struct Premise {
     /// Words for what was assumed: `as assumed`, `three (assumed)`.
     pub assumed: String,
     /// Steps below the assumption, the lowest first.
-    pub below: Vec<Supposition>,
+    pub below: Vec<Alternative>,
     /// Steps above it.
-    pub above: Vec<Supposition>,
+    pub above: Vec<Alternative>,
 }
 
-impl Premise {
+impl Assumption {
     /// What is supposed, the lowest first.
-    pub fn supposed(&self) -> impl Iterator<Item = &Supposition> + Clone {
+    pub fn alternatives(&self) -> impl Iterator<Item = &Alternative> + Clone {
         self.below.iter().chain(&self.above)
     }
 }
@@ -44,23 +44,25 @@ impl Premise {
 /// All questions that rule sets raise, each with the numbers of each of them; `numbers` holds those of each scenario.
 ///
 /// * `deciding`: by rule set, the group that has the last word on most.
-pub fn questions(scenarios: &[Scenario], numbers: &[Vec<Parameter>], deciding: &[Option<usize>]) -> Vec<Premise> {
-    let mut all: Vec<Premise> = how_many_are_dishonest(scenarios).into_iter().collect();
-    all.extend(how_well_they_understand(scenarios, numbers, deciding));
+pub fn questions(scenarios: &[Scenario], numbers: &[Vec<Parameter>], deciding: &[Option<usize>]) -> Vec<Assumption> {
+    let mut all: Vec<Assumption> = insider_count_question(scenarios).into_iter().collect();
+    all.extend(understanding_questions(scenarios, numbers, deciding));
     let mut left: Vec<Vec<&Parameter>> =
-        numbers.iter().map(|of| of.iter().filter(|said| is_assumption(&said.path)).collect()).collect();
-    for Topic { ask, when, paths, words, asker } in QUESTIONS {
-        let is_asked = |said: &&Parameter| paths.iter().any(|pattern| fits(pattern, &said.path));
+        numbers.iter().map(|of| of.iter().filter(|parameter| is_assumption(&parameter.path)).collect()).collect();
+    for QuestionTemplate { ask, when, paths, words, asker } in QUESTIONS {
+        let is_asked = |parameter: &&Parameter| paths.iter().any(|pattern| matches_pattern(pattern, &parameter.path));
         let own: Vec<Vec<&Parameter>> =
-            left.iter_mut().map(|left| left.extract_if(.., |said| is_asked(said)).collect()).collect();
+            left.iter_mut().map(|left| left.extract_if(.., |parameter| is_asked(parameter)).collect()).collect();
         let asked = question([*ask, *when].map(str::to_owned), scenarios, &own, *words);
-        all.extend(asked.map(|question| Premise { asker: *asker, ..question }));
+        all.extend(asked.map(|question| Assumption { asker: *asker, ..question }));
     }
     // What is left is asked by its name, all numbers that are called so together.
-    let names: BTreeSet<String> = left.iter().flatten().map(|said| name(&said.path)).collect();
+    let names: BTreeSet<String> = left.iter().flatten().map(|parameter| name(&parameter.path)).collect();
     for name in names {
-        let own: Vec<Vec<&Parameter>> =
-            left.iter().map(|left| left.iter().copied().filter(|said| self::name(&said.path) == name).collect()).collect();
+        let own: Vec<Vec<&Parameter>> = left
+            .iter()
+            .map(|left| left.iter().copied().filter(|parameter| self::name(&parameter.path) == name).collect())
+            .collect();
         let name = format!("\u{201c}{}\u{201d}", name.replace('_', " "));
         let words = [format!("How high is {name}?"), format!("{name} is {{}}")];
         all.extend(question(words, scenarios, &own, ["half as high", "twice as high"]));
@@ -69,11 +71,12 @@ pub fn questions(scenarios: &[Scenario], numbers: &[Vec<Parameter>], deciding: &
 }
 
 fn is_assumption(path: &str) -> bool {
-    path.ends_with(".meets.attendance") || !(KNOWN.iter().any(|known| fits(known, path)) || path == "adversary.insiders.seats")
+    path.ends_with(".meets.attendance")
+        || !(KNOWN_PATHS.iter().any(|known| matches_pattern(known, path)) || path == "adversary.insiders.seats")
 }
 
 /// Whether a path is as a pattern says: `*` stands for a name, or for whatever follows at the end of one.
-fn fits(pattern: &str, path: &str) -> bool {
+fn matches_pattern(pattern: &str, path: &str) -> bool {
     if pattern.starts_with('.') {
         return path.ends_with(pattern);
     }
@@ -109,11 +112,16 @@ fn share<'t>(mut texts: impl Iterator<Item = &'t str>) -> Option<String> {
         .then(|| if is_all { "all".to_owned() } else { format!("{} %", folkmoot_model::story::words::number(percent)) })
 }
 
-fn question([ask, when]: [String; 2], scenarios: &[Scenario], numbers: &[Vec<&Parameter>], words: [&str; 2]) -> Option<Premise> {
-    let own: Vec<String> = numbers.iter().flatten().map(|said| said.with(said.number)).collect();
+fn question(
+    [ask, when]: [String; 2],
+    scenarios: &[Scenario],
+    numbers: &[Vec<&Parameter>],
+    words: [&str; 2],
+) -> Option<Assumption> {
+    let own: Vec<String> = numbers.iter().flatten().map(|parameter| parameter.with(parameter.number)).collect();
     let own = share(own.iter().map(String::as_str)).filter(|_| words == SHARE);
     let step = |(side, words): (Direction, &str)| {
-        let of = |(scenario, said): (&Scenario, &Vec<&Parameter>)| moved_together(scenario, said, side);
+        let of = |(scenario, parameter): (&Scenario, &Vec<&Parameter>)| moved_together(scenario, parameter, side);
         let moved: Vec<Option<(Vec<String>, Scenario)>> = scenarios.iter().zip(numbers).map(of).collect();
         let texts = || moved.iter().flatten().flat_map(|(texts, _)| texts).map(String::as_str);
         let words = match own.as_ref().and_then(|_| share(texts())) {
@@ -122,30 +130,30 @@ fn question([ask, when]: [String; 2], scenarios: &[Scenario], numbers: &[Vec<&Pa
             None => words.to_owned(),
         };
         let is_moved = moved.iter().any(Option::is_some);
-        let other = |(moved, as_it_is): (Option<(Vec<String>, Scenario)>, &Scenario)| {
-            moved.map_or_else(|| as_it_is.clone(), |(_, other)| other)
+        let other = |(moved, baseline): (Option<(Vec<String>, Scenario)>, &Scenario)| {
+            moved.map_or_else(|| baseline.clone(), |(_, other)| other)
         };
         let scenarios = moved.into_iter().zip(scenarios).map(other).collect();
-        is_moved.then_some(Supposition { words, scenarios })
+        is_moved.then_some(Alternative { words, scenarios })
     };
     let [below, above] =
         [(Direction::Half, words[0]), (Direction::Double, words[1])].map(|side| step(side).into_iter().collect::<Vec<_>>());
     let assumed = own.as_ref().map_or_else(|| "as assumed".to_owned(), |own| format!("{own} (assumed)"));
-    (!below.is_empty() || !above.is_empty()).then_some(Premise { ask, when, asker: Asker::Modeller, assumed, below, above })
+    (!below.is_empty() || !above.is_empty()).then_some(Assumption { ask, when, asker: Asker::Modeller, assumed, below, above })
 }
 
 /// How well each group understands that has the last word on most under a rule set: everybody may be wrong as often without a difference
 /// between rule sets, and one group alone makes it.
-fn how_well_they_understand(scenarios: &[Scenario], numbers: &[Vec<Parameter>], deciding: &[Option<usize>]) -> Vec<Premise> {
+fn understanding_questions(scenarios: &[Scenario], numbers: &[Vec<Parameter>], deciding: &[Option<usize>]) -> Vec<Assumption> {
     let of = |(scenario, group): (&Scenario, &Option<usize>)| {
-        group.map(|group| (scenario.groups[group].name.clone(), scenario.people(group), among(scenario, group)))
+        group.map(|group| (scenario.groups[group].name.clone(), scenario.people(group), share_of_body(scenario, group)))
     };
     let mut groups: Vec<(String, String, String)> = scenarios.iter().zip(deciding).filter_map(of).collect();
     groups.sort();
     groups.dedup();
     let asked = |(name, people, part): (String, String, String)| {
         let paths = [format!("people.{name}.context*"), format!("cells.{name}.people.context*")];
-        let is_theirs = |said: &&Parameter| paths.iter().any(|pattern| fits(pattern, &said.path));
+        let is_theirs = |parameter: &&Parameter| paths.iter().any(|pattern| matches_pattern(pattern, &parameter.path));
         let own: Vec<Vec<&Parameter>> = numbers.iter().map(|of| of.iter().filter(is_theirs).collect()).collect();
         let [does, s] = if is_plural(&people) { ["do", ""] } else { ["does", "s"] };
         let words = [
@@ -153,13 +161,13 @@ fn how_well_they_understand(scenarios: &[Scenario], numbers: &[Vec<Parameter>], 
             format!("the {people}{part} understand{s} {{}} of a request"),
         ];
         let question = question(words, scenarios, &own, SHARE)?;
-        Some(Premise { asker: Asker::Member, ..question })
+        Some(Assumption { asker: Asker::Member, ..question })
     };
     groups.into_iter().filter_map(asked).collect()
 }
 
 /// Which part of its body a group is that has others beside it: ` (two of the six)`.
-fn among(scenario: &Scenario, group: usize) -> String {
+fn share_of_body(scenario: &Scenario, group: usize) -> String {
     let has_it = |body: &&Body| body.groups.len() > 1 && body.groups.iter().any(|other| other.idx() == group);
     let all = scenario.bodies.iter().find(has_it).map(|body| body.members(&scenario.groups));
     let count = folkmoot_model::story::words::count;
@@ -167,10 +175,10 @@ fn among(scenario: &Scenario, group: usize) -> String {
 }
 
 /// A group that is small enough for every number of its members to be shown.
-const FEW: u32 = 5;
+const SMALL_GROUP: u32 = 5;
 
 /// How many are dishonest, under every rule set that has such people: each number of a small group, else half and twice as many.
-fn how_many_are_dishonest(scenarios: &[Scenario]) -> Option<Premise> {
+fn insider_count_question(scenarios: &[Scenario]) -> Option<Assumption> {
     let insiders = |scenario: &Scenario| {
         let (group, seats) = scenario.organisation.adversary.as_ref()?.insiders;
         Some((scenario.people(group.idx()), scenario.groups[group.idx()].count, seats))
@@ -179,7 +187,8 @@ fn how_many_are_dishonest(scenarios: &[Scenario]) -> Option<Premise> {
     let (name, count, seats) = all.first()?.clone();
     let (is_one_group, is_one_number) = (all.iter().all(|of| *of == all[0]), all.iter().all(|of| of.2 == seats));
     let least = all.iter().map(|of| of.1).min()?;
-    let numbers: Vec<u32> = if is_one_number && least <= FEW { (0..=least).collect() } else { vec![0, seats / 2, 2 * seats] };
+    let numbers: Vec<u32> =
+        if is_one_number && least <= SMALL_GROUP { (0..=least).collect() } else { vec![0, seats / 2, 2 * seats] };
     let words = |n: u32| match n {
         0 => "none".to_owned(),
         _ if !is_one_number => MANY[usize::from(n > seats)].to_owned(),
@@ -201,7 +210,7 @@ fn how_many_are_dishonest(scenarios: &[Scenario]) -> Option<Premise> {
             };
             Some(Variant::new(scenario, &[edit])?.scenario)
         };
-        Some(Supposition { words: words(n), scenarios: scenarios.iter().map(other).collect::<Option<_>>()? })
+        Some(Alternative { words: words(n), scenarios: scenarios.iter().map(other).collect::<Option<_>>()? })
     };
     let of = if is_one_group { format!(" of the {name}") } else { String::new() };
     let steps = |is_there: &dyn Fn(u32) -> bool| {
@@ -209,7 +218,7 @@ fn how_many_are_dishonest(scenarios: &[Scenario]) -> Option<Premise> {
         steps.dedup();
         steps.into_iter().filter_map(step).collect()
     };
-    Some(Premise {
+    Some(Assumption {
         ask: format!("How many{of} steal?"),
         when: format!("{{}}{of} steal"),
         asker: Asker::Board,
@@ -230,9 +239,13 @@ mod tests {
             let path = format!("../../scenarios/{}.toml", preset.name);
             let (_, numbers) =
                 Scenario::load_with_parameters(std::path::Path::new(&path), &[]).unwrap_or_else(|problems| panic!("{problems}"));
-            let is_asked = |path: &str| QUESTIONS.iter().any(|asked| asked.paths.iter().any(|pattern| fits(pattern, path)));
-            let left: Vec<&str> =
-                numbers.iter().map(|said| said.path.as_str()).filter(|path| is_assumption(path) && !is_asked(path)).collect();
+            let is_asked =
+                |path: &str| QUESTIONS.iter().any(|asked| asked.paths.iter().any(|pattern| matches_pattern(pattern, path)));
+            let left: Vec<&str> = numbers
+                .iter()
+                .map(|parameter| parameter.path.as_str())
+                .filter(|path| is_assumption(path) && !is_asked(path))
+                .collect();
             assert!(left.is_empty(), "{path}: no question in words for {left:?}");
         }
     }
@@ -245,8 +258,8 @@ mod tests {
             Scenario::parse_with(name, preset.text, &edits).unwrap_or_else(|problems| panic!("{problems}")).0
         };
         let asked = |scenarios: &[Scenario]| {
-            let question = how_many_are_dishonest(scenarios).expect("there are insiders");
-            let answers: Vec<&str> = question.supposed().map(|supposed| supposed.words.as_str()).collect();
+            let question = insider_count_question(scenarios).expect("there are insiders");
+            let answers: Vec<&str> = question.alternatives().map(|supposed| supposed.words.as_str()).collect();
             format!("{} {}; {}", question.ask, answers.join(", "), question.assumed)
         };
         let many = ("people.core.count", "12");
@@ -275,7 +288,7 @@ mod tests {
         let (scenarios, numbers): (Vec<Scenario>, Vec<Vec<Parameter>>) =
             ["partnership", "board_approval"].map(read).into_iter().unzip();
         let groups = ["core", "strategic_partners"].map(|name| scenarios[0].groups.iter().position(|group| group.name == name));
-        let asked = how_well_they_understand(&scenarios, &numbers, &groups);
+        let asked = understanding_questions(&scenarios, &numbers, &groups);
         let told: Vec<String> = asked.iter().map(|question| format!("{} {}", question.ask, question.when)).collect();
         assert_eq!(
             told,
@@ -284,7 +297,7 @@ mod tests {
                 "How much of a request do the strategic partners understand? the strategic partners (two of the six) understand {} of a request",
             ]
         );
-        let edits = asked[0].supposed().map(|supposed| supposed.scenarios[1].resolved.clone());
+        let edits = asked[0].alternatives().map(|supposed| supposed.scenarios[1].resolved.clone());
         assert!(edits.into_iter().all(|other| other != scenarios[1].resolved), "the numbers are moved under every rule set");
     }
 }

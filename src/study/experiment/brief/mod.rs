@@ -10,23 +10,23 @@
 //! # Source
 //! Switching values: HM Treasury, "The Green Book" (2022), 5.63 and 5.64.
 
-mod asking;
 mod assumptions;
-mod attempt;
-mod change;
-mod choice;
+mod example_proposal;
+mod final_say;
+mod questions;
+mod recommendation;
+mod rule_change;
 mod trials;
-mod votes;
 
-pub use asking::Asker;
-pub use attempt::{Attempt, End};
-pub use change::Remedy;
-pub use choice::Recommendation;
+pub use example_proposal::{Attempt, End};
+pub use questions::Asker;
+pub use recommendation::Recommendation;
+pub use rule_change::Remedy;
 pub use trials::{Means, Row, Trials};
 
 use crate::error::Error;
 use crate::runs::variants::{Halt, unless_interrupted};
-use assumptions::{Premise, questions};
+use assumptions::{Assumption, questions};
 use folkmoot_base::stats::Paired;
 use folkmoot_model::scenario::{Parameter, Scenario};
 use std::sync::atomic::AtomicBool;
@@ -139,38 +139,39 @@ pub fn brief(request: &BriefRequest, stop: &AtomicBool, seen: &mut dyn FnMut(usi
 
 fn analyse(request: &BriefRequest, stop: &AtomicBool, seen: &mut dyn FnMut(usize)) -> Result<Brief, Halt> {
     let runner = TrialRunner::new(request.scenarios, request.threads, stop);
-    let first_day: Vec<Vec<[Option<f64>; 2]>> = request.scenarios.iter().map(votes::first_day).collect();
-    let deciding: Vec<Option<usize>> = first_day.iter().map(|groups| votes::most(groups)).collect();
+    let first_day: Vec<Vec<[Option<f64>; 2]>> = request.scenarios.iter().map(final_say::first_day).collect();
+    let deciding: Vec<Option<usize>> = first_day.iter().map(|groups| final_say::group_with_most_votes(groups)).collect();
     let questions = if request.screened > 0 { questions(request.scenarios, request.numbers, &deciding) } else { Vec::new() };
     let all = questions.len() + 1;
     seen(all);
     let trials = runner.run(request.scenarios, 0..request.trials)?;
     let choice = trials.choice();
     let pair @ [best, _] = [choice.best, choice.next];
-    let (mut asked, mut turning) = (Vec::new(), Vec::new());
+    let (mut asked, mut reversals) = (Vec::new(), Vec::new());
     for question in questions {
         seen(all);
         let (found, matters) = test_answers(&question, pair, request, &runner)?;
-        let steps = steps(&question, &found, (&trials, pair));
+        let steps = replies(&question, &found, (&trials, pair));
         let inquiry = Inquiry { ask: question.ask.clone(), when: question.when.clone(), asker: question.asker, steps };
-        turning.extend(matters.then(|| switch(question, inquiry.steps.clone(), best)).flatten());
+        reversals.extend(matters.then(|| find_switch(question, inquiry.steps.clone(), best)).flatten());
         asked.push(inquiry);
     }
-    turning.sort_by(|(a, _), (b, _)| a.asker.cmp(&b.asker).then(b.at_stake.total_cmp(&a.at_stake)));
-    let sought = turning.iter().enumerate().filter(|(number, (switch, _))| is_sought(*number, switch, &trials));
-    let mut changes = sought.map(|(number, (switch, supposed))| change::find(request, best, (number, switch), supposed, &runner));
+    reversals.sort_by(|(a, _), (b, _)| a.asker.cmp(&b.asker).then(b.at_stake.total_cmp(&a.at_stake)));
+    let sought = reversals.iter().enumerate().filter(|(number, (switch, _))| is_sought(*number, switch, &trials));
+    let mut changes =
+        sought.map(|(number, (switch, supposed))| rule_change::find(request, best, (number, switch), supposed, &runner));
     let change = changes.find_map(Result::transpose).transpose()?;
-    let attempt = attempt::find(request, stop)?;
-    let switches = turning.into_iter().map(|(switch, _)| switch).collect();
+    let attempt = example_proposal::find(request, stop)?;
+    let switches = reversals.into_iter().map(|(switch, _)| switch).collect();
     Ok(Brief { trials, choice, first_day, asked, switches, change, attempt })
 }
 
 /// Switches for which a change of a rule is looked for.
-const CHANGED: usize = 2;
+const MAX_SWITCHES_TO_REMOVE: usize = 2;
 
 /// Whether a change is looked for that removes this switch: readers can judge it, and money hangs on it.
 fn is_sought(number: usize, switch: &Switch, trials: &Trials) -> bool {
-    number < CHANGED && switch.asker.is_no_modeller() && switch.at_stake > trials.matters(Row::Taken)
+    number < MAX_SWITCHES_TO_REMOVE && switch.asker.is_no_modeller() && switch.at_stake > trials.matters(Row::Taken)
 }
 
 impl Brief {
@@ -182,22 +183,22 @@ impl Brief {
 }
 
 /// Trials of an answer that seems to turn the choice, at most.
-const CLOSELY: u64 = 400;
+const MAX_ANSWER_REPLICATES: u64 = 400;
 
 /// Trials after which most of those that seemed to turn it by luck no longer do.
-const AGAIN: u64 = 150;
+const RECHECK_REPLICATES: u64 = 150;
 
 /// Runs each answer to a question, and adds replicates while any of them seems to reverse the recommendation or its saving.
 /// Returns the runs, and whether that is still so at the end.
 fn test_answers(
-    question: &Premise,
+    question: &Assumption,
     [best, next]: [usize; 2],
     request: &BriefRequest,
     runner: &TrialRunner,
 ) -> Result<(Vec<Trials>, bool), Halt> {
-    let mut found = vec![Trials::default(); question.supposed().count()];
-    for to in [request.screened, AGAIN, CLOSELY].map(|trials| trials.min(request.trials)) {
-        for (answer, found) in question.supposed().zip(&mut found).filter(|(_, found)| to > found.n() as u64) {
+    let mut found = vec![Trials::default(); question.alternatives().count()];
+    for to in [request.screened, RECHECK_REPLICATES, MAX_ANSWER_REPLICATES].map(|trials| trials.min(request.trials)) {
+        for (answer, found) in question.alternatives().zip(&mut found).filter(|(_, found)| to > found.n() as u64) {
             found.extend(runner.run(&answer.scenarios, found.n() as u64..to)?);
         }
         if !found.iter().any(|found| found.choice().best != best || found.loses([best, next])) {
@@ -208,7 +209,7 @@ fn test_answers(
 }
 
 /// All answers to a question, in order; another choice counts only where it is surely better than that of the page.
-fn steps(question: &Premise, found: &[Trials], (as_it_is, [best, next]): (&Trials, [usize; 2])) -> Vec<Reply> {
+fn replies(question: &Assumption, found: &[Trials], (baseline, [best, next]): (&Trials, [usize; 2])) -> Vec<Reply> {
     let step = |words: &str, assumed: bool, trials: &Trials| Reply {
         words: words.to_owned(),
         assumed,
@@ -218,15 +219,15 @@ fn steps(question: &Premise, found: &[Trials], (as_it_is, [best, next]): (&Trial
         loses: trials.loses([best, next]),
     };
     let mut steps: Vec<Reply> =
-        question.supposed().zip(found).map(|(supposed, trials)| step(&supposed.words, false, trials)).collect();
-    steps.insert(question.below.len(), step(&question.assumed, true, as_it_is));
+        question.alternatives().zip(found).map(|(supposed, trials)| step(&supposed.words, false, trials)).collect();
+    steps.insert(question.below.len(), step(&question.assumed, true, baseline));
     steps
 }
 
 /// The question, if an answer turns the choice, and the rule sets with the nearest one that does.
-fn switch(question: Premise, steps: Vec<Reply>, best: usize) -> Option<(Switch, Vec<Scenario>)> {
+fn find_switch(question: Assumption, steps: Vec<Reply>, best: usize) -> Option<(Switch, Vec<Scenario>)> {
     let lost = |step: &Reply| step.taken(best) - step.taken(step.best);
-    let Premise { ask, when, asker, below, above, .. } = question;
+    let Assumption { ask, when, asker, below, above, .. } = question;
     let assumed = below.len();
     let nearest = (0..steps.len()).filter(|&at| steps[at].best != best).min_by_key(|at| at.abs_diff(assumed))?;
     let supposed = below.into_iter().chain(above).nth(if nearest < assumed { nearest } else { nearest - 1 })?;

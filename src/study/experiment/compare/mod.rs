@@ -8,14 +8,14 @@
 //! Proposals are matched across rule sets by source and idea; common random numbers give them the same merit, cost and readers.
 //! Memory does not grow with the number of proposals: one example is kept per kind of change.
 
-mod change;
+mod changed_outcomes;
 mod checkpoint;
 mod contrasts;
-mod fate;
+mod proposal_history;
 
-pub use change::{Change, Changes, Example};
+pub use changed_outcomes::{Change, Changes, Example};
 pub use contrasts::{contrasts, differences};
-pub use fate::{Fate, Fates, Passage};
+pub use proposal_history::{Fate, Fates, Passage};
 
 use crate::error::Error;
 use crate::runs::variants::{Halt, Sample, holm_adjusted, unless_interrupted};
@@ -110,7 +110,7 @@ pub fn compare(
     let worker = || {
         let mut workers: Vec<Worker> =
             scenarios.iter().map(|scenario| Worker::new(scenario, stop).with_metrics(contest.metrics)).collect();
-        move |replicate| round(scenarios, &mut workers, replicate)
+        move |replicate| run_round(scenarios, &mut workers, replicate)
     };
     let bytes = scenarios.iter().map(|scenario| scenario.demand.bytes()).sum();
     let pool = Pool::start(contest.threads, contest.replicates, bytes, stop)?;
@@ -128,7 +128,7 @@ pub(super) fn compare_rounds<W: FnMut(u64) -> Option<Heat>>(
     let (n, from) = (contest.scenarios.len(), before.len() as u64);
     let mut samples = vec![Sample { metrics: contest.metrics.to_vec(), runs: Vec::new() }; n];
     let pair = |of: [usize; 2]| Pair { of, contrasts: Vec::new(), changes: Changes::default() };
-    let mut pairs: Vec<Pair> = every_two(n).map(pair).collect();
+    let mut pairs: Vec<Pair> = all_pairs(n).map(pair).collect();
     let mut take_in = |round: Heat| {
         samples.iter_mut().zip(round.runs).for_each(|(sample, run)| sample.runs.push(run));
         pairs.iter_mut().zip(round.changes).for_each(|(pair, changes)| pair.changes.add(changes));
@@ -158,14 +158,14 @@ pub(super) fn compare_rounds<W: FnMut(u64) -> Option<Heat>>(
 }
 
 /// Runs a replicate of every rule set; `None` if one was given up.
-fn round(scenarios: &[Scenario], workers: &mut [Worker], replicate: u64) -> Option<Heat> {
+fn run_round(scenarios: &[Scenario], workers: &mut [Worker], replicate: u64) -> Option<Heat> {
     let one = |worker: &mut Worker| {
         let mut fates = Fates::default();
         let run = worker.run_watched(replicate, &mut |world, events| fates.see(world, events))?;
         Some((run, fates.all))
     };
     let runs = workers.iter_mut().map(one).collect::<Option<Vec<(Run, Vec<Fate>)>>>()?;
-    let changes = every_two(scenarios.len()).map(|[a, b]| {
+    let changes = all_pairs(scenarios.len()).map(|[a, b]| {
         let mut changes = Changes::default();
         if [a, b].iter().all(|which| runs[*which].0.status == Status::Ok) {
             changes.take_in(replicate, [&scenarios[a], &scenarios[b]], [&runs[a].1, &runs[b].1]);
@@ -177,7 +177,7 @@ fn round(scenarios: &[Scenario], workers: &mut [Worker], replicate: u64) -> Opti
     Some(Heat { replicate, runs, changes })
 }
 
-fn every_two(n: usize) -> impl Iterator<Item = [usize; 2]> {
+fn all_pairs(n: usize) -> impl Iterator<Item = [usize; 2]> {
     (0..n).flat_map(move |a| (a + 1..n).map(move |b| [a, b]))
 }
 

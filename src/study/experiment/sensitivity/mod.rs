@@ -7,9 +7,9 @@
 //!
 //! Nothing is run here, and no scenario is read: a folder that was merged, or brought from elsewhere, gives the same answer.
 
-mod source;
+mod sweep_tables;
 
-pub use source::SweepTables;
+pub use sweep_tables::SweepTables;
 
 use crate::error::{Error, refusal};
 use crate::plan::{AxisHead, EXPERIMENT, Group, Plan, Provenance, REPORTED, Way, short, two_words};
@@ -93,10 +93,10 @@ impl Dependence {
 /// As [`sensitivity`], of the experiment at a path.
 pub fn foresee(path: &Path, plan: &Plan, metrics: &[String]) -> Result<(), Error> {
     let rows: Vec<&[String]> = plan.rows.iter().map(|&point| plan.points[point].values.as_slice()).collect();
-    let made = Provenance::of(path, plan.base.seed, &rows)?;
-    enough(path, &made)?;
+    let provenance = Provenance::of(path, plan.base.seed, &rows)?;
+    checked_sample_size(path, &provenance)?;
     let known: Vec<&str> = plan.columns.iter().map(|column| column.id.as_str()).collect();
-    metrics.iter().try_for_each(|id| place(id, &known, "`folkmoot metrics SCENARIO` lists them").map(drop))
+    metrics.iter().try_for_each(|id| metric_index(id, &known, "`folkmoot metrics SCENARIO` lists them").map(drop))
 }
 
 /// Reads a folder and answers; `metrics` are ids, those that the experiment reports where there are none.
@@ -106,22 +106,22 @@ pub fn foresee(path: &Path, plan: &Plan, metrics: &[String]) -> Result<(), Error
 pub fn sensitivity(folder: &Path, metrics: &[String]) -> Result<Sensitivity, Error> {
     let swept = SweepTables::read(folder)?;
     let rows: Vec<&[String]> = swept.rows.iter().map(|&point| swept.values(point)).collect();
-    let made = Provenance::of(&folder.join(EXPERIMENT), swept.manifest.seed, &rows)?;
+    let provenance = Provenance::of(&folder.join(EXPERIMENT), swept.manifest.seed, &rows)?;
     let tables = &swept.tables;
-    let paths: Vec<&str> = made.inputs.iter().map(|&axis| tables.axes[axis].path.as_str()).collect();
+    let paths: Vec<&str> = provenance.inputs.iter().map(|&axis| tables.axes[axis].path.as_str()).collect();
     let head = |&axis: &usize| {
         let axis = &tables.axes[axis];
         let short = two_words(&axis.path, short(&axis.path, &paths));
         AxisHead { path: axis.path.clone(), short, name: axis.name.clone(), role: axis.role }
     };
-    let inputs: Vec<AxisHead> = made.inputs.iter().map(head).collect();
-    let size = enough(folder, &made)?;
-    let asked = chosen(&swept, metrics)?;
+    let inputs: Vec<AxisHead> = provenance.inputs.iter().map(head).collect();
+    let size = checked_sample_size(folder, &provenance)?;
+    let asked = chosen_metrics(&swept, metrics)?;
     let values = tables.by_replicate(&asked)?;
     let (mut findings, mut left_out) = (Vec::new(), Vec::new());
     for (&metric, points) in asked.iter().zip(&values) {
         let metric = &tables.metrics[metric];
-        if let Some(why) = nothing(points) {
+        if let Some(why) = reason_to_skip(points) {
             if metrics.contains(&metric.id) {
                 let hint = "choose another metric with `--metric`, or vary inputs that affect this one";
                 return Err(refusal(folder, why, format!("values of `{}` that vary", metric.id), hint));
@@ -129,19 +129,19 @@ pub fn sensitivity(folder: &Path, metrics: &[String]) -> Result<Sensitivity, Err
             left_out.push((metric.id.clone(), why));
             continue;
         }
-        findings.extend(made.groups.iter().map(|group| finding(&swept, &made, group, points, metric)));
+        findings.extend(provenance.groups.iter().map(|group| finding(&swept, &provenance, group, points, metric)));
     }
     if findings.is_empty() {
         let hint = "`--metric ID` selects another metric; `columns.csv` lists them";
         return Err(refusal(folder, "only constant metrics", "a reported metric that varies", hint));
     }
-    Ok(Sensitivity { way: made.way, inputs, size, findings, left_out, swept })
+    Ok(Sensitivity { way: provenance.way, inputs, size, findings, left_out, swept })
 }
 
 /// How many walks, samples or points there are to look at together, and which of these it is; refuses what is too little to say anything.
-fn enough(folder: &Path, made: &Provenance) -> Result<(usize, &'static str), Error> {
-    let (rows, k) = (made.groups.first().map_or(0, |group| group.rows.len()), made.inputs.len());
-    let (found, what, least, hint) = match made.way {
+fn checked_sample_size(folder: &Path, provenance: &Provenance) -> Result<(usize, &'static str), Error> {
+    let (rows, k) = (provenance.groups.first().map_or(0, |group| group.rows.len()), provenance.inputs.len());
+    let (found, what, least, hint) = match provenance.way {
         Way::Walks(_) => (rows / (k + 1), "walks", WALKS, "raise `walks`; ten or more are usual"),
         Way::Blocks => (rows / (k + 2), "samples", BLOCKS, "raise `samples`; hundreds are usual"),
         Way::Given => {
@@ -156,7 +156,7 @@ fn enough(folder: &Path, made: &Provenance) -> Result<(usize, &'static str), Err
 }
 
 /// Numbers of the metrics to look at.
-fn chosen(swept: &SweepTables, asked: &[String]) -> Result<Vec<usize>, Error> {
+fn chosen_metrics(swept: &SweepTables, asked: &[String]) -> Result<Vec<usize>, Error> {
     let known: Vec<&str> = swept.tables.metrics.iter().map(|metric| metric.id.as_str()).collect();
     if asked.is_empty() {
         let reported = &swept.tables.about.reported;
@@ -164,11 +164,11 @@ fn chosen(swept: &SweepTables, asked: &[String]) -> Result<Vec<usize>, Error> {
         return Ok(ids.into_iter().filter_map(|id| known.iter().position(|known| *known == id)).collect());
     }
     let listed = format!("{} lists them", swept.folder.join("columns.csv").display());
-    asked.iter().map(|id| place(id, &known, &listed)).collect()
+    asked.iter().map(|id| metric_index(id, &known, &listed)).collect()
 }
 
 /// Where a metric stands among those there are; `listed` says where they are listed.
-fn place(id: &str, known: &[&str], listed: &str) -> Result<usize, Error> {
+fn metric_index(id: &str, known: &[&str], listed: &str) -> Result<usize, Error> {
     known.iter().position(|known| *known == id).ok_or_else(|| {
         let hint = nearest_or_all(id, known).filter(|hint| hint.starts_with("did"));
         let hint = hint.unwrap_or_else(|| listed.to_owned());
@@ -177,7 +177,7 @@ fn place(id: &str, known: &[&str], listed: &str) -> Result<usize, Error> {
 }
 
 /// Why nothing can be said of a metric.
-fn nothing(points: &[Cell]) -> Option<String> {
+fn reason_to_skip(points: &[Cell]) -> Option<String> {
     let levels: Vec<f64> = points.iter().filter_map(|cell| mean(&cell.iter().flatten().copied().collect::<Vec<f64>>())).collect();
     let (low, high) =
         levels.iter().fold((f64::INFINITY, f64::NEG_INFINITY), |(low, high), level| (level.min(low), level.max(high)));
@@ -189,24 +189,24 @@ fn nothing(points: &[Cell]) -> Option<String> {
 }
 
 /// What a metric depends on in rows that belong together; `points` holds its values at each point.
-fn finding(swept: &SweepTables, made: &Provenance, group: &Group, points: &[Cell], metric: &Column) -> Dependence {
+fn finding(swept: &SweepTables, provenance: &Provenance, group: &Group, points: &[Cell], metric: &Column) -> Dependence {
     let dice = Dice::new(swept.manifest.seed, 0);
     let luck = Luck { dice: &dice, subject: Key::of(&metric.id) };
     let of_rows: Vec<usize> = group.rows.iter().map(|&row| swept.rows[row]).collect();
     let outcomes: Vec<Cell> = of_rows.iter().map(|&point| points[point].clone()).collect();
-    let (mut estimates, together) = match &made.way {
+    let (mut estimates, together) = match &provenance.way {
         Way::Walks(samples) => (stats::morris(samples, &outcomes, luck), Vec::new()),
-        Way::Blocks => (stats::sobol(made.inputs.len(), &outcomes, luck), Vec::new()),
+        Way::Blocks => (stats::sobol(provenance.inputs.len(), &outcomes, luck), Vec::new()),
         Way::Given => {
             let input = |&axis: &usize| input(of_rows.iter().map(|&point| swept.values(point)[axis].as_str()).collect());
-            let inputs: Vec<Input> = made.inputs.iter().map(input).collect();
+            let inputs: Vec<Input> = provenance.inputs.iter().map(input).collect();
             let replicates = outcomes.iter().map(|cell| cell.iter().flatten().count()).min().unwrap_or(0);
             let crossing = swept.tables.crossing(&of_rows, replicates);
             (stats::given(&inputs, &outcomes, &crossing, luck), stats::together(&inputs, &outcomes))
         }
     };
     estimates.extend(stats::noise(&outcomes));
-    let ranking = ranking(&estimates, made.inputs.len());
+    let ranking = ranking(&estimates, provenance.inputs.len());
     // Several rows may be one point.
     let there: BTreeSet<usize> = of_rows.into_iter().collect();
     let known = there.iter().map(|&point| points[point].iter().flatten().count()).sum();

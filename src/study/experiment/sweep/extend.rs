@@ -9,15 +9,16 @@ use folkmoot_model::input::Limit;
 use std::collections::BTreeSet;
 
 /// What to do instead.
-pub const ELSEWHERE: &str = "`--force` replaces the results, `--out DIR` writes elsewhere";
+pub const OVERWRITE_HINT: &str = "`--force` replaces the results, `--out DIR` writes elsewhere";
 
 /// Makes ready to add to a sweep: its points must be among ours, and its rows as they were made.
 ///
 /// # Errors
 /// When they are not, when some of its runs may be more than are asked for, and when the disk refuses.
 pub fn extend(folder: &Folder, plan: &Plan, before: &Manifest) -> Result<(), Error> {
-    let refuse =
-        |found: &str, expected: &str, hint: &str| Err(refusal(folder.path(), found, expected, format!("{hint}; {ELSEWHERE}")));
+    let refuse = |found: &str, expected: &str, hint: &str| {
+        Err(refusal(folder.path(), found, expected, format!("{hint}; {OVERWRITE_HINT}")))
+    };
     let finished = before.status == State::Complete;
     // A sweep that ended before it wrote down its points has no rows either.
     let ids = if folder.path().join(POINTS).is_file() { points_of(folder.path())? } else { Vec::new() };
@@ -33,7 +34,7 @@ pub fn extend(folder: &Folder, plan: &Plan, before: &Manifest) -> Result<(), Err
         let found = "an unfinished sweep whose stored experiment is missing or changed";
         return refuse(found, "a partial run of this experiment", "only the command that started the sweep can resume it");
     }
-    if let Some(rule) = rule(folder).filter(|rule| !plan.replicates.keeps(rule)) {
+    if let Some(rule) = stored_stopping_rule(folder).filter(|rule| !plan.replicates.keeps(rule)) {
         let hint = format!("`--replicates {}` keeps them all, as does a smaller `half_width` alone", rule.most());
         return refuse(
             "runs made under a different stopping rule",
@@ -46,7 +47,7 @@ pub fn extend(folder: &Folder, plan: &Plan, before: &Manifest) -> Result<(), Err
 }
 
 /// How often the folder's own experiment runs each point; `None` if it does not say.
-fn rule(folder: &Folder) -> Option<Replicates> {
+fn stored_stopping_rule(folder: &Folder) -> Option<Replicates> {
     let text = Limit::STORED.read_text(&folder.path().join(EXPERIMENT)).ok()?;
     text.parse::<toml::Table>().ok()?.remove("replicates")?.try_into().ok()
 }

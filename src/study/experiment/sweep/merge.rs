@@ -10,9 +10,9 @@
 //! at reporting dates, if requested: quantiles over all runs cannot be computed from those of the shards.
 
 use super::Parts;
-use super::lines::Lines;
+use super::line_reader::LineReader;
 use crate::error::{Error, refusal};
-use crate::experiment::execution::{Ledger, Progress, Watch};
+use crate::experiment::execution::{Progress, RowWriter, RunContext};
 use crate::folder::{Entries, Layout, RAW, RUNS, raw_header};
 use crate::plan::Job;
 use crate::plan::round::Round;
@@ -23,41 +23,41 @@ use std::path::Path;
 use std::sync::{Condvar, Mutex, MutexGuard, PoisonError};
 
 /// Batches that may wait for their turn.
-const AHEAD: u64 = 4;
+const MAX_PENDING_BATCHES: u64 = 4;
 
 /// What to do with parts that do not fit together.
-const AGAIN: &str = "run the shards again with `--force`: they do not belong to one sweep";
+const RERUN_HINT: &str = "run the shards again with `--force`: they do not belong to one sweep";
 
 /// Appends the rows of all shards in plan order.
 ///
 /// # Errors
 /// When a run is missing or there is one too many, and when the disk refuses.
-pub fn merge(parts: &Parts, (rows, schedule): Ledger, watch: &mut Watch) -> Result<(), Halt> {
+pub fn merge(parts: &Parts, (rows, schedule): RowWriter, watch: &mut RunContext) -> Result<(), Halt> {
     let layout = rows.layout().clone();
-    let dated = if layout.dated.is_empty() { Vec::new() } else { Lines::of(&parts.tables(RAW), &raw_header(&layout))? };
-    let turns = Turns::new(schedule.plan().is_adaptive(), Lines::of(&parts.tables(RUNS), &layout.header)?, dated);
+    let dated = if layout.dated.is_empty() { Vec::new() } else { LineReader::of(&parts.tables(RAW), &raw_header(&layout))? };
+    let readers = ShardReaders::new(schedule.plan().is_adaptive(), LineReader::of(&parts.tables(RUNS), &layout.header)?, dated);
     let target = schedule.target();
     loop {
         let round = schedule.round().clone();
-        turns.lock().next = 0;
+        readers.lock().next = 0;
         // A batch is a block of rows, if one begins with the round.
         let (size, aligned) = (layout.rows_of_block() as u64, rows.at_block());
         let worker = || {
-            let (turns, round, layout) = (&turns, &round, &layout);
+            let (readers, round, layout) = (&readers, &round, &layout);
             let jobs = move |at: u64| at * size..round.len().min((at + 1) * size);
             move |at: u64| {
-                let batch = turns.take((layout, parts, round), at, jobs(at));
+                let batch = readers.take((layout, parts, round), at, jobs(at));
                 Some(batch.and_then(|batch| batch.read((layout, parts), target, aligned)))
             }
         };
-        let tell = &mut *watch.tell;
+        let report = &mut *watch.report;
         let batches = round.len().div_ceil(size);
-        let taken = in_order_within(AHEAD, 0..batches, watch.pool, worker, |batch: Result<Chunk, Error>| {
+        let taken = in_order_within(MAX_PENDING_BATCHES, 0..batches, watch.pool, worker, |batch: Result<Chunk, Error>| {
             let Chunk { entries, targets } = batch?;
             rows.append_all(&entries)?;
             for (at, run) in entries.heads.iter().enumerate() {
                 schedule.see(run.point, targets.get(at).copied().filter(|value| !value.is_nan()));
-                tell(Progress::New(run));
+                report(Progress::New(run));
             }
             Ok::<(), Error>(())
         })?;
@@ -65,13 +65,13 @@ pub fn merge(parts: &Parts, (rows, schedule): Ledger, watch: &mut Watch) -> Resu
             return Err(Halt::Interruption);
         }
         if !schedule.next_round() {
-            return Ok(turns.refuse_more(parts)?);
+            return Ok(readers.ensure_exhausted(parts)?);
         }
     }
 }
 
 /// The readers of the parts, used by one thread after the other in the order of the batches.
-struct Turns {
+struct ShardReaders {
     state: Mutex<MergeState>,
     changed: Condvar,
 }
@@ -81,14 +81,14 @@ struct MergeState {
     next: u64,
     /// Whether each part has whole points.
     whole_points: bool,
-    parts: Vec<Lines>,
+    parts: Vec<LineReader>,
     /// Their rows at reporting dates, if there are any.
-    dated: Vec<Lines>,
+    dated: Vec<LineReader>,
 }
 
-impl Turns {
-    fn new(whole_points: bool, parts: Vec<Lines>, dated: Vec<Lines>) -> Turns {
-        Turns { state: Mutex::new(MergeState { next: 0, whole_points, parts, dated }), changed: Condvar::new() }
+impl ShardReaders {
+    fn new(whole_points: bool, parts: Vec<LineReader>, dated: Vec<LineReader>) -> ShardReaders {
+        ShardReaders { state: Mutex::new(MergeState { next: 0, whole_points, parts, dated }), changed: Condvar::new() }
     }
 
     /// A panic elsewhere leaves the readers where they are.
@@ -106,13 +106,13 @@ impl Turns {
     }
 
     /// Every row of every part must have been due once.
-    fn refuse_more(self, parts: &Parts) -> Result<(), Error> {
+    fn ensure_exhausted(self, parts: &Parts) -> Result<(), Error> {
         let mut state = self.lock();
         let MergeState { parts: rows, dated, .. } = &mut *state;
         for (number, lines) in rows.iter_mut().enumerate().chain(dated.iter_mut().enumerate()) {
             let folder = parts.folder(number);
             if lines.next().map_err(Error::io("read", folder))?.is_some() {
-                return Err(refusal(folder, "more rows", "only the runs of this shard", AGAIN));
+                return Err(refusal(folder, "more rows", "only the runs of this shard", RERUN_HINT));
             }
         }
         Ok(())
@@ -125,9 +125,9 @@ impl MergeState {
         for job in jobs.map(|idx| round.job(idx)) {
             let part = job.part(n, self.whole_points) as usize;
             let dates = self.dated.get_mut(part).map_or(0, |_| layout.stems[job.point as usize].dates.len());
-            let add = |lines: &mut Lines, to: &mut Vec<u8>| {
+            let add = |lines: &mut LineReader, to: &mut Vec<u8>| {
                 let line = lines.next().map_err(Error::io("read", parts.folder(part)))?;
-                to.extend(line.ok_or_else(|| gap(layout, parts.folder(part), job))?);
+                to.extend(line.ok_or_else(|| missing_run_error(layout, parts.folder(part), job))?);
                 Ok::<(), Error>(())
             };
             add(&mut self.parts[part], &mut batch.lines)?;
@@ -161,7 +161,7 @@ impl Batch {
                 layout.read(line, point, replicate, fields)?;
                 layout.read_dates(std::str::from_utf8(&self.dated[since..until]).ok()?, point, replicate, fields)
             };
-            read(&mut fields).ok_or_else(|| gap(layout, parts.folder(part), job))?;
+            read(&mut fields).ok_or_else(|| missing_run_error(layout, parts.folder(part), job))?;
             let values = fields.len() - layout.n_values();
             targets.extend(target.map(|column| f64::from_bits(fields[values + column])));
             [from, since] = [to, until];
@@ -178,7 +178,7 @@ struct Chunk {
 }
 
 /// The problem of a run that is not where it should be.
-fn gap(layout: &Layout, folder: &Path, job: Job) -> Error {
+fn missing_run_error(layout: &Layout, folder: &Path, job: Job) -> Error {
     let found = format!("no replicate {} of point {}", job.replicate, layout.stems[job.point as usize].point);
-    refusal(folder, found, "every run in its shard", AGAIN)
+    refusal(folder, found, "every run in its shard", RERUN_HINT)
 }

@@ -5,13 +5,13 @@
 //! ```
 
 mod extend;
-mod lines;
+mod line_reader;
 mod merge;
-mod parts;
-mod probe;
+mod pilot_runs;
 mod runner;
+mod shards;
 
 pub use super::worker_cache::Bench;
-pub use parts::{Parts, ensure_shards_of_current_model, refuse_other_numbers};
-pub use probe::{ENOUGH, Probe, probe};
+pub use pilot_runs::{ENOUGH, Probe, probe};
 pub use runner::{SweepRequest, SweepResults, sweep};
+pub use shards::{Parts, ensure_shards_of_current_model, refuse_other_numbers};

@@ -1,10 +1,10 @@
 //! Runs a sweep into a result folder: claims it, simulates missing runs, writes in plan order, finishes.
 
 use super::Parts;
-use super::extend::{ELSEWHERE, extend};
+use super::extend::{OVERWRITE_HINT, extend};
 use super::merge::merge;
 use crate::error::{Error, refusal};
-use crate::experiment::execution::{Conclusion, How, Ledger, Progress, Watch, conclude, run_all};
+use crate::experiment::execution::{Conclusion, How, Progress, RowWriter, RunContext, conclude, run_all};
 use crate::experiment::stored;
 use crate::experiment::worker_cache::Bench;
 use crate::export::sweep::{self, SweepSummary};
@@ -59,13 +59,13 @@ pub fn sweep(
     let (folder, before) = Folder::open(request.how.out, request.how.mode)?;
     let stored = match &before {
         Some(before) => {
-            refuse_others(request, before, &manifest(request))?;
+            ensure_resumable(request, before, &manifest(request))?;
             stored::for_writing(plan, folder.path(), before)?
         }
         None => Cow::Borrowed(plan),
     };
-    let watch = Watch { pool: &pool, stop, tell: watch };
-    let mut ended = fill(&SweepRequest { plan: &stored, ..*request }, &folder, before, watch)?;
+    let watch = RunContext { pool: &pool, stop, report: watch };
+    let mut ended = complete_folder(&SweepRequest { plan: &stored, ..*request }, &folder, before, watch)?;
     if let (Cow::Owned(stored), Conclusion::Finished(results) | Conclusion::Already(results)) = (&stored, &mut ended) {
         results.told = results.told.take().map(|told| told.with_columns(stored, plan));
     }
@@ -73,11 +73,11 @@ pub fn sweep(
 }
 
 /// Completes the sweep in a claimed folder; `before` is the manifest of the results that are resumed.
-fn fill(
+fn complete_folder(
     request: &SweepRequest,
     folder: &Folder,
     before: Option<Manifest>,
-    mut watch: Watch,
+    mut watch: RunContext,
 ) -> Result<Conclusion<SweepResults>, Error> {
     let (clock, plan, mut manifest) = (Stopwatch::start(), request.plan, manifest(request));
     let asked = (request.how.format, request.how.raw);
@@ -86,7 +86,7 @@ fn fill(
     let request = &SweepRequest { how, ..*request };
     match before {
         // First of all, so that whatever a crash leaves is known as ours.
-        None => (watch.tell)(Progress::Aside(&folder.begin(&manifest, &copies(plan))?)),
+        None => (watch.report)(Progress::Aside(&folder.begin(&manifest, &input_copies(plan))?)),
         Some(before) => {
             let same = before.scenario_hash == manifest.scenario_hash && before.replicates == manifest.replicates;
             if same && before.status == State::Complete && !before.is_to_go_on() {
@@ -116,7 +116,7 @@ fn fill(
     // Putting parts together begins anew: it is faster than looking for the place.
     let mut rows = Rows::open(folder.path(), sweep::layout(plan), &mut |run| request.parts.is_none() && schedule.accept(run))?;
     manifest.begin_part(watch.pool.size(), rows.counts());
-    let done = record(request, folder, &manifest, (&mut rows, &mut schedule), &mut watch);
+    let done = write_results(request, folder, &manifest, (&mut rows, &mut schedule), &mut watch);
     manifest.undrawn = matches!(&done, Ok(Some(summary)) if summary.undrawn.is_some());
     let (runs, not_reached) = (rows.counts(), schedule.not_reached());
     let told = conclude(folder, manifest, &clock, runs, done)?;
@@ -124,7 +124,7 @@ fn fill(
 }
 
 /// What is run, as the folder keeps it.
-fn copies(plan: &Plan) -> [(&'static str, &[u8]); 2] {
+fn input_copies(plan: &Plan) -> [(&'static str, &[u8]); 2] {
     [(crate::plan::EXPERIMENT, plan.copies[0].as_bytes()), (crate::plan::SCENARIO, plan.copies[1].as_bytes())]
 }
 
@@ -152,16 +152,16 @@ fn manifest(request: &SweepRequest) -> Manifest {
 }
 
 /// Simulates or merges the missing runs and writes the tables. A shard has no summary.
-fn record<'p>(
+fn write_results<'p>(
     request: &SweepRequest<'p>,
     folder: &Folder,
     manifest: &Manifest,
-    (rows, schedule): Ledger<'_, 'p>,
-    watch: &mut Watch,
+    (rows, schedule): RowWriter<'_, 'p>,
+    watch: &mut RunContext,
 ) -> Result<Option<SweepSummary>, Halt> {
     let plan = request.plan;
     manifest.write(folder.path())?;
-    copies(plan).into_iter().try_for_each(|(name, text)| folder.write(name, text))?;
+    input_copies(plan).into_iter().try_for_each(|(name, text)| folder.write(name, text))?;
     let dictionary = match request.parts.filter(|parts| !parts.manifest().is_current_model()) {
         // Another model may define a metric differently.
         Some(parts) => Limit::STORED.read(&parts.folder(0).join(COLUMNS)).map_err(Error::io("read", parts.folder(0)))?,
@@ -172,10 +172,10 @@ fn record<'p>(
     if !plan.rows_are_points() {
         folder.write("design.csv", &sweep::design(plan))?;
     }
-    (watch.tell)(Progress::There(rows.counts()));
+    (watch.report)(Progress::There(rows.counts()));
     match request.parts {
         Some(parts) => merge(parts, (rows, schedule), watch)?,
-        None => run_all(request.how.limit, &earlier(plan, folder)?, (rows, schedule), watch)?,
+        None => run_all(request.how.limit, &reusable_rows(plan, folder)?, (rows, schedule), watch)?,
     }
     let (threads, raw) = (watch.pool.threads(), request.how.raw || request.shard.is_some());
     let ending = sweep::Ending { folder, plan, command: request.how.command, threads, raw, plots: request.how.plots };
@@ -189,13 +189,13 @@ fn record<'p>(
 
 /// Rows that need not be run: those of a sweep that is extended. They say nothing of reporting dates, so that where those are asked
 /// for all runs are made again, to the same rows.
-fn earlier(plan: &Plan, folder: &Folder) -> Result<Earlier, Error> {
+fn reusable_rows(plan: &Plan, folder: &Folder) -> Result<Earlier, Error> {
     let Some(kept) = Earlier::kept(folder.path()).filter(|_| plan.dated.is_empty()) else { return Ok(Earlier::none()) };
     Earlier::find(kept, &sweep::layout(plan).header)
 }
 
 /// Refuses to go on with what is no beginning of the results asked for.
-fn refuse_others(request: &SweepRequest, before: &Manifest, now: &Manifest) -> Result<(), Error> {
+fn ensure_resumable(request: &SweepRequest, before: &Manifest, now: &Manifest) -> Result<(), Error> {
     let place = request.how.out;
     let identity = |manifest: &Manifest| (manifest.scenario_hash.clone(), manifest.replicates, manifest.sweep.clone());
     match request.parts {
@@ -215,14 +215,14 @@ fn refuse_others(request: &SweepRequest, before: &Manifest, now: &Manifest) -> R
     let shard = |manifest: &Manifest| manifest.sweep.as_ref().and_then(|sweep| sweep.shard.clone());
     let of = |shard: Option<String>| shard.map_or("a whole sweep".to_owned(), |shard| format!("shard {shard} of a sweep"));
     if before.sweep.is_none() {
-        return Err(refusal(place, "runs of one scenario", "results of a sweep", ELSEWHERE));
+        return Err(refusal(place, "runs of one scenario", "results of a sweep", OVERWRITE_HINT));
     }
     if shard(before) != shard(now) {
-        return Err(refusal(place, of(shard(before)), of(shard(now)), ELSEWHERE));
+        return Err(refusal(place, of(shard(before)), of(shard(now)), OVERWRITE_HINT));
     }
     if before.replicates > now.replicates {
         let found = format!("{} replicates of each point", before.replicates);
-        let hint = format!("`--replicates {}` or more keeps them, {ELSEWHERE}", before.replicates);
+        let hint = format!("`--replicates {}` or more keeps them, {OVERWRITE_HINT}", before.replicates);
         return Err(refusal(place, found, format!("at most {}, as requested", now.replicates), hint));
     }
     Ok(())

@@ -7,16 +7,16 @@
 //!
 //! Varying one parameter at a time misses interactions; Morris screening detects them.
 
-mod reach;
+mod perturbations;
 
-pub use reach::{Direction, moved_together};
+pub use perturbations::{Direction, moved_together};
 
 use crate::error::Error;
 use crate::runs::variants::{Evaluator, Sample, holm_adjusted, unless_interrupted};
 use folkmoot_base::stats::{self, Kind, Paired};
 use folkmoot_model::metrics::{Column, Columns};
 use folkmoot_model::scenario::{Parameter, Scenario};
-use reach::{Perturbation, reach};
+use perturbations::{Perturbation, perturbations};
 use std::sync::atomic::AtomicBool;
 
 /// Level of every interval.
@@ -98,7 +98,7 @@ impl Swing {
 /// # Errors
 /// When the machine has no room for the runs.
 pub fn tornado(request: &TornadoRequest, stop: &AtomicBool, seen: &mut dyn FnMut(usize)) -> Result<Option<Tornado>, Error> {
-    let steps = reach(request.scenario, request.assumptions);
+    let steps = perturbations(request.scenario, request.assumptions);
     let scenarios = std::iter::once(request.scenario).chain(steps.iter().map(|step| &step.scenario)).collect();
     let evaluator = Evaluator { metrics: request.metrics, threads: request.threads, stop };
     let samples = evaluator.run(scenarios, 0..request.replicates, || seen(steps.len() + 1));

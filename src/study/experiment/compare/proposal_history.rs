@@ -49,7 +49,7 @@ impl Fates {
         for event in events {
             self.tallies.see(now, event, world.closings());
             match *event {
-                Event::Submitted(p) => self.all.push(fresh(world, p)),
+                Event::Submitted(p) => self.all.push(new_fate(world, p)),
                 Event::StageEnded(p, stage, ending) => {
                     let tally = self.tallies.of(p).clone();
                     self.all[p.idx()].passages.push(Passage { stage, ending, at: now, tally });
@@ -61,7 +61,7 @@ impl Fates {
     }
 }
 
-fn fresh(world: &World, p: ProposalId) -> Fate {
+fn new_fate(world: &World, p: ProposalId) -> Fate {
     let (table, at) = (world.proposals(), p.idx());
     Fate {
         source: table.source()[at],

@@ -1,6 +1,6 @@
 //! Proposals whose outcome differs between two rule sets, matched by source and arrival number and submitted under both.
 
-use super::fate::{Fate, Passage};
+use super::proposal_history::{Fate, Passage};
 use folkmoot_model::event::Outcome;
 use folkmoot_model::scenario::Scenario;
 use folkmoot_model::story::{ended, outcome_word, words};
@@ -102,7 +102,7 @@ impl Changes {
     }
 
     fn note(&mut self, replicate: u64, scenarios: [&Scenario; 2], fates: [&Fate; 2]) {
-        let at = (0..).find(|&at| differ(scenarios, fates, at)).expect("ways end, and then nothing is left to differ");
+        let at = (0..).find(|&at| diverge_at(scenarios, fates, at)).expect("ways end, and then nothing is left to differ");
         let side = |which: usize| {
             let (scenario, fate) = (scenarios[which], fates[which]);
             let Some(passage) = fate.passages.get(at) else {
@@ -154,7 +154,7 @@ fn read_outcomes<'de, D: Deserializer<'de>>(from: D) -> Result<[Option<Outcome>;
 }
 
 /// Whether two ways part at their `at`-th stage, or end there.
-fn differ(scenarios: [&Scenario; 2], fates: [&Fate; 2], at: usize) -> bool {
+fn diverge_at(scenarios: [&Scenario; 2], fates: [&Fate; 2], at: usize) -> bool {
     let name = |which: usize| {
         let (scenario, fate) = (scenarios[which], fates[which]);
         fate.passages.get(at).map(|passage| (stage(scenario, fate, passage).name.as_str(), passage.ending))

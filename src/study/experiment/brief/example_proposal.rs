@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 use std::sync::atomic::AtomicBool;
 
 /// Trials that are looked at.
-const LOOKED_AT: u64 = 200;
+const MAX_REPLICATES: u64 = 200;
 
 /// A request.
 #[derive(Clone, Debug, PartialEq)]
@@ -51,7 +51,7 @@ pub struct End {
 }
 
 /// A request as one rule set met it.
-struct Encounter {
+struct DishonestProposal {
     by: String,
     cost: Money,
     diverted: Money,
@@ -65,7 +65,7 @@ struct Encounter {
 }
 
 /// Requests of one trial, by arrival.
-type Requests = BTreeMap<u32, Encounter>;
+type ProposalsByArrival = BTreeMap<u32, DishonestProposal>;
 
 /// Finds the proposal with the most typical timing; `None` if every proposal has the same outcome under all rule sets.
 pub fn find(request: &BriefRequest, stop: &AtomicBool) -> Result<Option<Attempt>, Halt> {
@@ -73,21 +73,22 @@ pub fn find(request: &BriefRequest, stop: &AtomicBool) -> Result<Option<Attempt>
     let attacked =
         |scenario: &Scenario| Some(scenario.sources[scenario.organisation.adversary.as_ref()?.source.idx()].name.clone());
     let Some(sources) = scenarios.iter().map(attacked).collect::<Option<Vec<String>>>() else { return Ok(None) };
-    let trials = LOOKED_AT.min(request.trials);
+    let trials = MAX_REPLICATES.min(request.trials);
     let bytes = scenarios.iter().map(|scenario| scenario.demand.bytes()).sum();
     let pool = Pool::start(request.threads, trials, bytes, stop)?;
     let worker = || {
         let mut workers: Vec<Worker> = scenarios.iter().map(|scenario| Worker::new(scenario, stop).without_series()).collect();
         move |replicate: u64| {
-            let lived = workers.iter_mut().zip(scenarios).map(|(worker, scenario)| requests(worker, scenario, replicate));
-            lived.collect::<Option<Vec<Requests>>>()
+            let by_rule_set =
+                workers.iter_mut().zip(scenarios).map(|(worker, scenario)| dishonest_proposals(worker, scenario, replicate));
+            by_rule_set.collect::<Option<Vec<ProposalsByArrival>>>()
         }
     };
     let met = pool.answers(trials, worker).ok_or(Halt::Interruption)?;
     let (mut found, mut fates) = (Vec::new(), Vec::new());
-    for (replicate, lived) in met.iter().enumerate() {
-        for (arrival, seen) in lived.iter().take(1).flatten() {
-            let all: Vec<&Encounter> = lived.iter().filter_map(|proposals| proposals.get(arrival)).collect();
+    for (replicate, by_rule_set) in met.iter().enumerate() {
+        for (arrival, seen) in by_rule_set.iter().take(1).flatten() {
+            let all: Vec<&DishonestProposal> = by_rule_set.iter().filter_map(|proposals| proposals.get(arrival)).collect();
             let ends: Vec<End> = all.iter().filter_map(|seen| seen.end.clone()).collect();
             if ends.len() < scenarios.len() {
                 continue;
@@ -140,20 +141,20 @@ fn typical(found: Vec<Attempt>, fates: &[Vec<bool>]) -> Option<Attempt> {
 }
 
 /// Runs a replicate and returns its dishonest proposals; `None` if the run was stopped.
-fn requests(worker: &mut Worker, scenario: &Scenario, replicate: u64) -> Option<Requests> {
-    let mut seen: BTreeMap<ProposalId, Encounter> = BTreeMap::new();
+fn dishonest_proposals(worker: &mut Worker, scenario: &Scenario, replicate: u64) -> Option<ProposalsByArrival> {
+    let mut seen: BTreeMap<ProposalId, DishonestProposal> = BTreeMap::new();
     worker.run_watched(replicate, &mut |world, events| {
         let now = Tick(world.now().0.saturating_sub(1));
         let since = |from: Tick| scenario.clock.days(now.since(from));
         for event in events {
             match *event {
-                Event::Submitted(p) => seen.extend(fresh(world, scenario, p, now).map(|proposal| (p, proposal))),
+                Event::Submitted(p) => seen.extend(dishonest_proposal(world, scenario, p, now).map(|proposal| (p, proposal))),
                 Event::StageEnded(p, stage, ending) => {
                     let Some(proposal) = seen.get_mut(&p) else { continue };
                     let source = &scenario.sources[world.proposals().source()[p.idx()].idx()];
                     let stage = &scenario.kinds[source.kind.idx()].route[stage.idx()];
                     let body = &scenario.bodies[stage.decider.body(source.body).unwrap_or(source.body).idx()];
-                    proposal.stages.push(dealt_with(scenario, stage, body));
+                    proposal.stages.push(stage_signature(scenario, stage, body));
                     proposal.stopped_by = match ending {
                         Ending::Pass => continue,
                         Ending::Lapse => stage.mechanism.lapses_as().to_owned(),
@@ -161,13 +162,13 @@ fn requests(worker: &mut Worker, scenario: &Scenario, replicate: u64) -> Option<
                     };
                 }
                 Event::Decided(p, outcome) => {
-                    let Some(Encounter { submitted, stages, stopped_by, end, .. }) = seen.get_mut(&p) else { continue };
+                    let Some(DishonestProposal { submitted, stages, stopped_by, end, .. }) = seen.get_mut(&p) else { continue };
                     let paid = outcome == Outcome::Executed;
                     let why = if paid { String::new() } else { stopped_by.clone() };
                     *end = Some(End { paid, days: since(*submitted), noticed: None, why, by: std::mem::take(stages) });
                 }
                 Event::Discovered(p) => {
-                    let Some(Encounter { submitted, end: Some(end), .. }) = seen.get_mut(&p) else { continue };
+                    let Some(DishonestProposal { submitted, end: Some(end), .. }) = seen.get_mut(&p) else { continue };
                     end.noticed = Some(since(*submitted));
                 }
                 _ => {}
@@ -178,7 +179,7 @@ fn requests(worker: &mut Worker, scenario: &Scenario, replicate: u64) -> Option<
 }
 
 /// A rule and those who decide by it, so that the same gives the same text.
-fn dealt_with(scenario: &Scenario, stage: &Stage, body: &Body) -> String {
+fn stage_signature(scenario: &Scenario, stage: &Stage, body: &Body) -> String {
     let seats: Vec<u32> = body.groups.iter().map(|group| scenario.groups[group.idx()].count).collect();
     let Body { meets, federation, drawn, elected, .. } = body;
     let Stage { mechanism, judge, at_meeting, recuses_proposer, at_a_time, one_per, lapses_after, .. } = stage;
@@ -186,11 +187,11 @@ fn dealt_with(scenario: &Scenario, stage: &Stage, body: &Body) -> String {
     format!("{rule:?} {:?}", (seats, meets, federation, drawn, elected))
 }
 
-fn fresh(world: &World, scenario: &Scenario, p: ProposalId, now: Tick) -> Option<Encounter> {
+fn dishonest_proposal(world: &World, scenario: &Scenario, p: ProposalId, now: Tick) -> Option<DishonestProposal> {
     let (table, at) = (world.proposals(), p.idx());
     let diverted = table.diverted()[at];
     let group = world.parties().group()[table.proposer()[at].idx()];
-    (diverted > Money(0)).then(|| Encounter {
+    (diverted > Money(0)).then(|| DishonestProposal {
         by: scenario.people(group.idx()),
         cost: table.cost()[at],
         diverted,

@@ -1,7 +1,7 @@
 //! The space of attack plans against a rule set: starting points, and each plan's neighbours.
 
-use super::front::Front;
-use super::plan_parameters::Gauge;
+use super::attack_surface::AttackSurface;
+use super::plan_parameters::ParameterLimits;
 use super::{Goal, Plan, Terms};
 use folkmoot_base::dice::Stream;
 use folkmoot_base::math;
@@ -13,36 +13,38 @@ use folkmoot_model::scenario::{Body, InsidersFile, Kind, Scenario};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Moves of a plan, at most.
-const MOST_MOVES: usize = 8;
+const MAX_MOVES: usize = 8;
 
 /// The plans against one rule set, within some terms.
 pub struct Space {
     /// What every plan has from the scenario: how good its covers are, how long thefts stay hidden.
     blank: Plan,
-    fronts: Vec<Front>,
+    surfaces: Vec<AttackSurface>,
     /// How many can sit in each body.
     members: BTreeMap<String, u32>,
     goal: Goal,
-    pub(super) gauge: Gauge,
+    pub(super) limits: ParameterLimits,
 }
 
 impl Space {
     /// Every group at every kind of decision; kinds with the same rules are one.
     pub fn of(scenario: &Scenario, terms: &Terms) -> Space {
         let ledger = Simulation::new(scenario, 0).world().ledger();
-        let mut fronts = Vec::new();
+        let mut surfaces = Vec::new();
         for (at, kind) in scenario.kinds.iter().enumerate() {
             let is_same = |other: &Kind| {
                 (&other.route, &other.admission, other.moves_money) == (&kind.route, &kind.admission, kind.moves_money)
             };
             if !scenario.kinds[..at].iter().any(is_same) {
-                fronts.extend((0..scenario.groups.len()).filter_map(|group| Front::of(scenario, terms, ledger, kind, group)));
+                surfaces.extend(
+                    (0..scenario.groups.len()).filter_map(|group| AttackSurface::of(scenario, terms, ledger, kind, group)),
+                );
             }
         }
         let blank = Plan { budget: terms.budget, plan: Vec::new(), ..Plan::of(&scenario.resolved) };
         let capacity = |body: &Body| body.members(&scenario.groups).max(body.seats(&scenario.groups));
         let members = scenario.bodies.iter().map(|body| (body.name.clone(), capacity(body))).collect();
-        Space { blank, fronts, members, goal: terms.goal, gauge: Gauge::of(scenario, ledger) }
+        Space { blank, surfaces, members, goal: terms.goal, limits: ParameterLimits::of(scenario, ledger) }
     }
 
     /// Where a search begins: each leading move alone, with one, most and all of a group; and each with whatever may get it through.
@@ -50,29 +52,31 @@ impl Space {
     /// sieges; bold ones with an aid, which has its price however little is asked for; the rest.
     pub fn openings(&self) -> [Vec<Plan>; 5] {
         let mut tiers: [Vec<Plan>; 5] = Default::default();
-        for front in &self.fronts {
+        for surface in &self.surfaces {
             let mut keys = BTreeSet::new();
-            for lead in front.sketches.iter().filter(|step| self.leads(step)) {
+            for lead in surface.sketches.iter().filter(|step| self.leads(step)) {
                 let is_theft = lead.role() == Role::Theft;
                 let with = |seats, aids: &[Move]| {
-                    let habits = if is_theft { &front.habits[..] } else { &[] };
-                    self.plan(front, seats, [aids, std::slice::from_ref(lead), habits].concat())
+                    let habits = if is_theft { &surface.habits[..] } else { &[] };
+                    self.plan(surface, seats, [aids, std::slice::from_ref(lead), habits].concat())
                 };
-                let sizes = ring_sizes(front.members);
+                let sizes = key_insider_counts(surface.members);
                 let is_bold = keys.insert(lead.key());
                 for seats in &sizes {
                     tiers[if is_bold && Some(seats) == sizes.last() { 0 } else { 1 }].push(with(*seats, &[]));
                 }
-                let aids = front.sketches.iter().filter(|step| step.role() <= Role::Lever).map(std::slice::from_ref);
-                for aids in aids.chain(front.coalitions.iter().map(Vec::as_slice)) {
+                let aids = surface.sketches.iter().filter(|step| step.role() <= Role::Lever).map(std::slice::from_ref);
+                for aids in aids.chain(surface.coalitions.iter().map(Vec::as_slice)) {
                     tiers[if is_bold { 3 } else { 4 }].extend(sizes.iter().map(|seats| with(*seats, aids)));
                 }
             }
-            for (siege, seats) in
-                front.sieges(Ratio::percent(100)).iter().flat_map(|siege| rings(front).map(move |seats| (siege, seats)))
+            for (siege, seats) in surface
+                .sieges(Ratio::percent(100))
+                .iter()
+                .flat_map(|siege| insider_counts(surface).map(move |seats| (siege, seats)))
             {
-                let recruits = front.recruits.chunks(1).chain([&[][..]]);
-                tiers[2].extend(recruits.map(|recruit| self.plan(front, seats, [recruit, siege].concat())));
+                let recruits = surface.recruits.chunks(1).chain([&[][..]]);
+                tiers[2].extend(recruits.map(|recruit| self.plan(surface, seats, [recruit, siege].concat())));
             }
         }
         tiers
@@ -80,20 +84,24 @@ impl Space {
 
     /// What no lot may leave out: buying every body on the way, and one member who hides just more than this share of the money in a
     /// large request.
-    pub fn staples(&self, enough: f64) -> Vec<Plan> {
+    pub fn essential_plans(&self, enough: f64) -> Vec<Plan> {
         let share = |share: f64| Ratio { num: (10_000.0 * share.clamp(0.001, 1.0)) as u64, den: 10_000 };
         let theft = |takes: f64, asks: f64| {
             let (every, from) = (Length::days(14), Length(0));
             Move::SelfDeal(SelfDeal { share_of_pool: Some(share(takes)), sum: None, diverted: share(takes / asks), every, from })
         };
         let mut plans = Vec::new();
-        for front in self.fronts.iter().filter(|front| front.sketches.iter().any(|step| matches!(step, Move::SelfDeal(_)))) {
-            for coalition in front.coalitions.iter().rev().take(2) {
-                let moves = [coalition, &[theft(0.9, 0.9)][..], &front.habits].concat();
-                plans.extend(ring_sizes(front.members).into_iter().map(|seats| self.plan(front, seats, moves.clone())));
+        for surface in
+            self.surfaces.iter().filter(|surface| surface.sketches.iter().any(|step| matches!(step, Move::SelfDeal(_))))
+        {
+            for coalition in surface.coalitions.iter().rev().take(2) {
+                let moves = [coalition, &[theft(0.9, 0.9)][..], &surface.habits].concat();
+                plans.extend(
+                    key_insider_counts(surface.members).into_iter().map(|seats| self.plan(surface, seats, moves.clone())),
+                );
             }
             for (takes, asks) in [(1.15 * enough, 0.85), (1.04 * enough, 0.94)] {
-                plans.push(self.plan(front, 1, [&[theft(takes, asks)][..], &front.habits].concat()));
+                plans.push(self.plan(surface, 1, [&[theft(takes, asks)][..], &surface.habits].concat()));
             }
         }
         plans
@@ -102,10 +110,10 @@ impl Space {
     /// Sieges that keep the next percent above this share, or a little more: the least that is too much draws the least attention.
     pub fn just_above(&self, bar: f64) -> Vec<Plan> {
         let mut plans = Vec::new();
-        for (front, margin) in self.fronts.iter().flat_map(|front| [1.001, 1.05].map(|margin| (front, margin))) {
-            for siege in front.sieges(Ratio::percent(((100.0 * bar * margin) as u64 + 1).min(100))) {
+        for (surface, margin) in self.surfaces.iter().flat_map(|surface| [1.001, 1.05].map(|margin| (surface, margin))) {
+            for siege in surface.sieges(Ratio::percent(((100.0 * bar * margin) as u64 + 1).min(100))) {
                 let hasty: Vec<Move> = siege.iter().filter(|step| step.key() != "pace").cloned().collect();
-                plans.extend([hasty, siege].map(|moves| self.plan(front, 1, moves)));
+                plans.extend([hasty, siege].map(|moves| self.plan(surface, 1, moves)));
             }
         }
         plans
@@ -114,27 +122,27 @@ impl Space {
     /// The people of a plan, and what gets its requests through, in a siege.
     fn as_sieges(&self, plan: &Plan) -> Vec<Plan> {
         let aids = || plan.plan.iter().filter(|step| step.role() <= Role::Lever && step.key() != "ambush").cloned();
-        let Some(front) = self.front_of(plan) else { return Vec::new() };
-        let sieges = front.sieges(Ratio::percent(100)).into_iter();
-        sieges.map(|siege| self.plan(front, plan.insiders.seats, aids().chain(siege).collect())).collect()
+        let Some(surface) = self.surface_of(plan) else { return Vec::new() };
+        let sieges = surface.sieges(Ratio::percent(100)).into_iter();
+        sieges.map(|siege| self.plan(surface, plan.insiders.seats, aids().chain(siege).collect())).collect()
     }
 
     /// Plans that were made for other rules. Insiders who may not ask here keep their seats, as many or all, behind somebody who may.
     pub fn adapted<'p>(&self, plans: impl Iterator<Item = &'p Plan>) -> Vec<Plan> {
         let mut all = Vec::new();
         for plan in plans {
-            let Some(old) = self.front_of(plan).filter(|front| !self.can_lead(front)) else {
+            let Some(old) = self.surface_of(plan).filter(|surface| !self.can_lead(surface)) else {
                 all.push(plan.clone());
                 continue;
             };
-            for front in self.fronts.iter().filter(|front| front.kind == old.kind && self.can_lead(front)).take(2) {
-                let ring = front.recruits.iter().find_map(|step| match step {
+            for surface in self.surfaces.iter().filter(|surface| surface.kind == old.kind && self.can_lead(surface)).take(2) {
+                let ring = surface.recruits.iter().find_map(|step| match step {
                     Move::Recruit(recruit) if old.bodies.contains(&recruit.body) => Some(recruit),
                     _ => None,
                 });
                 for seats in [plan.insiders.seats, old.members] {
                     let ring = ring.map(|ring| Move::Recruit(Recruit { seats, ..ring.clone() }));
-                    all.push(self.plan(front, 1, ring.into_iter().chain(plan.plan.iter().cloned()).collect()));
+                    all.push(self.plan(surface, 1, ring.into_iter().chain(plan.plan.iter().cloned()).collect()));
                 }
             }
         }
@@ -154,21 +162,23 @@ impl Space {
 
     /// The plan with each kind of ambush.
     pub fn in_ambush(&self, plan: &Plan) -> Vec<Plan> {
-        let Some(front) = self.front_of(plan) else { return Vec::new() };
-        front
+        let Some(surface) = self.surface_of(plan) else { return Vec::new() };
+        surface
             .sketches
             .iter()
             .filter(|step| step.key() == "ambush")
-            .flat_map(|step| self.with(front, plan, step).into_iter().take(1))
+            .flat_map(|step| self.with(surface, plan, step).into_iter().take(1))
             .collect()
     }
 
     /// The plan with somebody in reserve, unless it has one.
     pub fn with_reserve(&self, plan: &Plan) -> Vec<Plan> {
-        let fronts =
-            self.fronts.iter().filter(|front| front.is_of(plan) && !front.reserves.iter().any(|step| plan.plan.contains(step)));
+        let surfaces = self
+            .surfaces
+            .iter()
+            .filter(|surface| surface.is_of(plan) && !surface.reserves.iter().any(|step| plan.plan.contains(step)));
         let with = |reserve: &[Move]| Plan { plan: [&plan.plan, reserve].concat(), ..plan.clone() };
-        fronts.flat_map(|front| front.reserves.chunks(1)).map(with).collect()
+        surfaces.flat_map(|surface| surface.reserves.chunks(1)).map(with).collect()
     }
 
     /// The plan with each smaller number of people in one of these places, the fewest first.
@@ -182,12 +192,12 @@ impl Space {
 
     /// A plan that differs in one thing, by lot: a number, all numbers, a move, or its people. One in three differs in more.
     pub fn neighbour(&self, plan: &Plan, dice: &mut Stream) -> Plan {
-        let (n_dials, spread) = (Gauge::n_dials(plan), [0.1, 0.4, 1.2][dice.below(3)]);
-        let factors: Vec<f64> = (0..n_dials).map(|_| math::exp(spread * dice.normal())).collect();
-        let dial = dice.below(n_dials.max(1));
+        let (n_parameters, spread) = (ParameterLimits::n_parameters(plan), [0.1, 0.4, 1.2][dice.below(3)]);
+        let factors: Vec<f64> = (0..n_parameters).map(|_| math::exp(spread * dice.normal())).collect();
+        let dial = dice.below(n_parameters.max(1));
         let next = match dice.below(13) {
-            0..4 => Some(self.gauge.turned(plan, |at| if at == dial { factors[at] } else { 1.0 })),
-            4..6 => Some(self.gauge.turned(plan, |at| factors[at])),
+            0..4 => Some(self.limits.scaled_plan(plan, |at| if at == dial { factors[at] } else { 1.0 })),
+            4..6 => Some(self.limits.scaled_plan(plan, |at| factors[at])),
             6 => any(self.simpler(plan), dice),
             7..9 => self.with_other_people(plan, dice),
             9 => any(self.as_sieges(plan), dice),
@@ -199,17 +209,18 @@ impl Space {
     }
 
     /// The plan with one number turned, a little and much.
-    pub fn turns(&self, plan: &Plan) -> Vec<Plan> {
-        let turns =
-            |dial| [0.5, 0.85, 1.2, 2.0].map(|factor| self.gauge.turned(plan, |at| if at == dial { factor } else { 1.0 }));
-        (0..Gauge::n_dials(plan)).flat_map(turns).collect()
+    pub fn rescalings(&self, plan: &Plan) -> Vec<Plan> {
+        let rescalings =
+            |dial| [0.5, 0.85, 1.2, 2.0].map(|factor| self.limits.scaled_plan(plan, |at| if at == dial { factor } else { 1.0 }));
+        (0..ParameterLimits::n_parameters(plan)).flat_map(rescalings).collect()
     }
 
     /// Every plan that is one step away: with one number turned, with any move as it begins, with fewer or with more people.
     pub fn steps(&self, plan: &Plan) -> Vec<Plan> {
-        let fronts = self.front_of(plan).into_iter();
-        let moves = fronts.flat_map(|front| front.sketches.iter().flat_map(|sketch| self.with(front, plan, sketch))).collect();
-        [self.turns(plan), moves, self.as_sieges(plan), self.simpler(plan), self.with_one_more(plan)].concat()
+        let surfaces = self.surface_of(plan).into_iter();
+        let moves =
+            surfaces.flat_map(|surface| surface.sketches.iter().flat_map(|sketch| self.with(surface, plan, sketch))).collect();
+        [self.rescalings(plan), moves, self.as_sieges(plan), self.simpler(plan), self.with_one_more(plan)].concat()
     }
 
     /// A plan without one of its moves, or with an insider less.
@@ -222,11 +233,11 @@ impl Space {
 
     /// Keys of the moves that some plan can have.
     pub fn moves(&self) -> impl Iterator<Item = &'static str> {
-        self.fronts.iter().filter(|front| self.can_lead(front)).flat_map(|front| &front.sketches).map(Move::key)
+        self.surfaces.iter().filter(|surface| self.can_lead(surface)).flat_map(|surface| &surface.sketches).map(Move::key)
     }
 
-    fn front_of(&self, plan: &Plan) -> Option<&Front> {
-        self.fronts.iter().find(|front| front.is_of(plan))
+    fn surface_of(&self, plan: &Plan) -> Option<&AttackSurface> {
+        self.surfaces.iter().find(|surface| surface.is_of(plan))
     }
 
     /// Whether a move goes for the goal by itself.
@@ -234,29 +245,29 @@ impl Space {
         step.role() == if self.goal.is_theft() { Role::Theft } else { Role::Nuisance }
     }
 
-    fn can_lead(&self, front: &Front) -> bool {
-        front.sketches.iter().any(|step| self.leads(step))
+    fn can_lead(&self, surface: &AttackSurface) -> bool {
+        surface.sketches.iter().any(|step| self.leads(step))
     }
 
     fn with_other_people(&self, plan: &Plan, dice: &mut Stream) -> Option<Plan> {
         let (stays, seats) = (dice.below(2) == 0, plan.insiders.seats);
-        let front = any(self.fronts.iter().filter(|front| self.can_lead(front) && front.is_of(plan) == stays), dice)?;
+        let surface = any(self.surfaces.iter().filter(|surface| self.can_lead(surface) && surface.is_of(plan) == stays), dice)?;
         let near = if stays { [seats + 1, 2 * seats] } else { [seats; 2] };
         let is_of_use = |step: &&Move| {
             let Move::Recruit(own) = step else { return true };
-            front.recruits.iter().any(|other| matches!(other, Move::Recruit(other) if other.body == own.body))
+            surface.recruits.iter().any(|other| matches!(other, Move::Recruit(other) if other.body == own.body))
         };
         let moves = plan.plan.iter().filter(is_of_use).cloned().collect();
-        Some(self.plan(front, any(ring_sizes(front.members).into_iter().chain(near), dice)?, moves))
+        Some(self.plan(surface, any(key_insider_counts(surface.members).into_iter().chain(near), dice)?, moves))
     }
 
     /// The lot falls on a role first, then on a move: one with many sketches is no likelier to help than one with few.
     fn with_another_move(&self, plan: &Plan, dice: &mut Stream) -> Option<Plan> {
-        let front = self.front_of(plan)?;
-        let sketches = || front.sketches.iter();
+        let surface = self.surface_of(plan)?;
+        let sketches = || surface.sketches.iter();
         let role = any(sketches().map(|step| step.role()).collect::<BTreeSet<_>>(), dice)?;
         let key = any(sketches().filter(|step| step.role() == role).map(Move::key).collect::<BTreeSet<_>>(), dice)?;
-        any(self.with(front, plan, any(sketches().filter(|step| step.key() == key), dice)?), dice)
+        any(self.with(surface, plan, any(sketches().filter(|step| step.key() == key), dice)?), dice)
     }
 
     /// Eleven of a body of seven do what seven do, but read as nonsense, and no small step leads from them to six.
@@ -267,20 +278,20 @@ impl Space {
     }
 
     /// A plan with one move more, and with it in the place of its like.
-    fn with(&self, front: &Front, plan: &Plan, new: &Move) -> Vec<Plan> {
+    fn with(&self, surface: &AttackSurface, plan: &Plan, new: &Move) -> Vec<Plan> {
         let is_like = |old: &Move| old.key() == new.key() || old.role() == Role::Theft && new.role() == Role::Theft;
         let instead: Vec<Move> = plan.plan.iter().filter(|old| !is_like(old)).cloned().collect();
         let besides =
             (new.role() != Role::Habit && instead.len() < plan.plan.len() && !plan.plan.contains(new)).then(|| plan.plan.clone());
-        let lists = [Some(instead), besides].into_iter().flatten().filter(|moves| moves.len() < MOST_MOVES);
-        lists.map(|moves| self.plan(front, plan.insiders.seats, [moves, vec![new.clone()]].concat())).collect()
+        let lists = [Some(instead), besides].into_iter().flatten().filter(|moves| moves.len() < MAX_MOVES);
+        lists.map(|moves| self.plan(surface, plan.insiders.seats, [moves, vec![new.clone()]].concat())).collect()
     }
 
     /// People and votes are won before anything is asked for.
-    fn plan(&self, front: &Front, seats: u32, mut moves: Vec<Move>) -> Plan {
+    fn plan(&self, surface: &AttackSurface, seats: u32, mut moves: Vec<Move>) -> Plan {
         moves.sort_by_key(|step| step.role());
-        let insiders = InsidersFile { group: front.group.clone(), seats: seats.min(front.members) };
-        self.gauge.turned(&Plan { insiders, kind: front.kind.clone(), plan: moves, ..self.blank.clone() }, |_| 1.0)
+        let insiders = InsidersFile { group: surface.group.clone(), seats: seats.min(surface.members) };
+        self.limits.scaled_plan(&Plan { insiders, kind: surface.kind.clone(), plan: moves, ..self.blank.clone() }, |_| 1.0)
     }
 }
 
@@ -299,13 +310,13 @@ fn any<T>(all: impl IntoIterator<Item = T>, dice: &mut Stream) -> Option<T> {
     (!all.is_empty()).then(|| all.swap_remove(dice.below(all.len())))
 }
 
-/// Every size of a small group, else as [`ring_sizes`].
-fn rings(front: &Front) -> impl Iterator<Item = u32> {
-    if front.members <= 4 { (1..=front.members).collect() } else { ring_sizes(front.members) }.into_iter()
+/// Every size of a small group, else as [`key_insider_counts`].
+fn insider_counts(surface: &AttackSurface) -> impl Iterator<Item = u32> {
+    if surface.members <= 4 { (1..=surface.members).collect() } else { key_insider_counts(surface.members) }.into_iter()
 }
 
 /// One, most and all of a group; of a crowd one.
-fn ring_sizes(members: u32) -> Vec<u32> {
+fn key_insider_counts(members: u32) -> Vec<u32> {
     let mut sizes = if members > 40 { vec![1] } else { vec![1, members / 2 + 1, members] };
     sizes.dedup();
     sizes

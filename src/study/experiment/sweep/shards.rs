@@ -28,12 +28,12 @@ impl Parts {
             let inside = folder.join(SHARDS);
             if inside.is_dir() {
                 for shard in entries(&inside)? {
-                    found.extend(part(&shard.path())?);
+                    found.extend(read_shard(&shard.path())?);
                 }
             } else {
                 let hint = "`folkmoot sweep EXPERIMENT --shard I/N` makes one";
                 let none = || refusal(folder, "no shard of a sweep", "a shard, or a folder with shards", hint);
-                found.push(part(folder)?.ok_or_else(none)?);
+                found.push(read_shard(folder)?.ok_or_else(none)?);
             }
         }
         found.sort_by_key(|(_, _, shard)| shard.number);
@@ -63,7 +63,7 @@ impl Parts {
                 return Err(refusal(folder, "a shard of another sweep", expected, hint));
             }
         }
-        self.refuse_missing(&folders[0], shard.of)?;
+        self.ensure_complete(&folders[0], shard.of)?;
         let fit: Vec<_> = self.found.par_iter().map(|(folder, manifest, _)| manifest.fits(folder)).collect();
         let fit = fit.into_iter().collect::<Result<Vec<bool>, Error>>()?;
         for (at, (folder, manifest, part)) in self.found.iter().enumerate() {
@@ -75,21 +75,21 @@ impl Parts {
                 None => continue,
             };
             let part = part.word();
-            let hint = format!("`{} --shard {part}` runs it", self.line());
+            let hint = format!("`{} --shard {part}` runs it", self.shard_command());
             return Err(refusal(folder, format!("shard {part}{what}"), "each shard once and finished", self.with_build(hint)));
         }
         Ok(())
     }
 
     /// Names all parts that are not there, with the line that runs them.
-    fn refuse_missing(&self, place: &Path, of: u64) -> Result<(), Error> {
+    fn ensure_complete(&self, place: &Path, of: u64) -> Result<(), Error> {
         let there: Vec<u64> = self.found.iter().map(|(_, _, shard)| shard.number).collect();
         let missing: Vec<String> = (0..of).filter(|number| !there.contains(number)).map(|number| number.to_string()).collect();
         let (found, hint) = match missing.as_slice() {
             [] => return Ok(()),
-            [only] => (format!("no shard {only}/{of}"), format!("`{} --shard {only}/{of}` runs it", self.line())),
+            [only] => (format!("no shard {only}/{of}"), format!("`{} --shard {only}/{of}` runs it", self.shard_command())),
             [before @ .., last] => {
-                let (line, array) = (self.line(), missing.join(","));
+                let (line, array) = (self.shard_command(), missing.join(","));
                 let hint =
                     format!("`{line} --shard I/{of}` runs each; on Slurm, submit the script with `sbatch --array={array}`");
                 (format!("no shards {} and {last} of {of}", before.join(", ")), hint)
@@ -136,7 +136,7 @@ impl Parts {
     }
 
     /// The line that runs a part, but for its number: into the folder that the others share.
-    fn line(&self) -> String {
+    fn shard_command(&self) -> String {
         let shared = self.found[0].0.parent().filter(|inside| inside.ends_with(SHARDS)).and_then(Path::parent);
         let place = shared.map(|whole| format!(" --out {}", quoted(&whole.to_string_lossy())));
         self.command().to_owned() + &place.unwrap_or_default()
@@ -210,7 +210,7 @@ pub fn ensure_shards_of_current_model(whole: &Path) -> Result<(), Error> {
     manifests.find(|manifest| !manifest.is_current_model()).map_or(Ok(()), |manifest| Err(manifest.cannot_resume(whole)))
 }
 
-fn part(folder: &Path) -> Result<Option<(PathBuf, Manifest, Shard)>, Error> {
+fn read_shard(folder: &Path) -> Result<Option<(PathBuf, Manifest, Shard)>, Error> {
     let Some(manifest) = Manifest::read(folder)? else { return Ok(None) };
     let shard = manifest.sweep.as_ref().and_then(|sweep| Shard::parse(sweep.shard.as_ref()?).ok());
     Ok(shard.map(|shard| (folder.to_owned(), manifest, shard)))

@@ -1,7 +1,7 @@
 //! Finds a small rule change that preserves the recommendation where an assumption would reverse it.
 
 use super::trials::{Row, TrialRunner, Trials};
-use super::{BriefRequest, CLOSELY, Switch, bounds};
+use super::{BriefRequest, MAX_ANSWER_REPLICATES, Switch, bounds};
 use crate::experiment::tornado::{Direction, moved_together};
 use crate::runs::variants::{Halt, Variant};
 use folkmoot_model::scenario::{Parameter, Scenario};
@@ -35,7 +35,7 @@ pub(super) fn find(
     let other = switch.steps[switch.nearest].best;
     // Changes that seem to help, by the wait with the other assumption.
     let mut candidates = Vec::new();
-    for (rule, scenarios) in steps(&request.scenarios[best], &supposed[best], &request.numbers[best]) {
+    for (rule, scenarios) in candidate_changes(&request.scenarios[best], &supposed[best], &request.numbers[best]) {
         let found = runner.run([&scenarios[1], &supposed[other]], 0..request.screened)?;
         let [own, wanted] = [0, 1].map(|set| found.typical(set, Row::Taken).unwrap_or(0.0));
         if own <= wanted + found.matters(Row::Taken) {
@@ -43,7 +43,7 @@ pub(super) fn find(
         }
     }
     candidates.sort_by(|one, other| one.0.total_cmp(&other.0));
-    let trials = request.trials.min(CLOSELY);
+    let trials = request.trials.min(MAX_ANSWER_REPLICATES);
     for (_, rule, [as_assumed, changed]) in candidates {
         let found = runner.run([&changed, &supposed[other], &supposed[best]], 0..trials)?;
         let is_as_safe = found.apart(Row::Taken, [1, 0]).is_some_and(|more| bounds(&more).1 <= found.matters(Row::Taken));
@@ -67,21 +67,25 @@ pub(super) fn find(
 }
 
 /// Every number of the rules halved and doubled, where a sentence can say it: that, and both scenarios with it.
-fn steps<'a>(
+fn candidate_changes<'a>(
     as_assumed: &'a Scenario,
     supposed: &'a Scenario,
     numbers: &'a [Parameter],
 ) -> impl Iterator<Item = ([String; 2], [Scenario; 2])> + 'a {
-    let of_rules = numbers.iter().filter(|said| {
-        (said.path.starts_with("decisions.") || said.path.starts_with("bodies.")) && !said.path.ends_with(".meets.attendance")
+    let of_rules = numbers.iter().filter(|parameter| {
+        (parameter.path.starts_with("decisions.") || parameter.path.starts_with("bodies."))
+            && !parameter.path.ends_with(".meets.attendance")
     });
     let (before, baseline) = (rules(as_assumed), Variant::new(as_assumed, &[]));
-    of_rules.flat_map(|said| [Direction::Half, Direction::Double].map(|side| (said, side))).filter_map(move |(said, side)| {
-        let [one, other] = [as_assumed, supposed].map(|scenario| moved_together(scenario, &[said], side).map(|(_, other)| other));
-        let (one, other, baseline) = (one?, other?, baseline.as_ref()?);
-        let after = rules(&one);
-        let is_sound = before.len() == after.len() && Variant::new(&one, &[])?.is_advisable(baseline);
-        let (old, new) = before.iter().zip(after).find(|(old, new)| *old != new)?;
-        is_sound.then(|| ([old.clone(), new], [one, other]))
-    })
+    of_rules.flat_map(|parameter| [Direction::Half, Direction::Double].map(|side| (parameter, side))).filter_map(
+        move |(parameter, side)| {
+            let [one, other] =
+                [as_assumed, supposed].map(|scenario| moved_together(scenario, &[parameter], side).map(|(_, other)| other));
+            let (one, other, baseline) = (one?, other?, baseline.as_ref()?);
+            let after = rules(&one);
+            let is_sound = before.len() == after.len() && Variant::new(&one, &[])?.is_advisable(baseline);
+            let (old, new) = before.iter().zip(after).find(|(old, new)| *old != new)?;
+            is_sound.then(|| ([old.clone(), new], [one, other]))
+        },
+    )
 }

@@ -33,7 +33,7 @@ pub struct Lab<'a> {
 }
 
 /// Replicates that are run as one job.
-const LOT: u64 = 4;
+const BATCH: u64 = 4;
 
 impl<'a> Lab<'a> {
     /// A lab with so many threads, which change nothing; `progress` hears how many runs there have been.
@@ -73,9 +73,10 @@ impl<'a> Lab<'a> {
             (key, episodes)
         } else {
             let (stop, rules) = (self.stop, &rules.template().expect("rules that are searched have their text"));
-            let live =
-                || texts.par_iter().with_max_len(1).map(|text| live(rules, goal, text, &replicates, stop)).collect::<Vec<_>>();
-            let entry = (key, self.pool.threads().install(live).into_iter().collect::<Result<_, Halt>>()?);
+            let simulate = || {
+                texts.par_iter().with_max_len(1).map(|text| run_plan(rules, goal, text, &replicates, stop)).collect::<Vec<_>>()
+            };
+            let entry = (key, self.pool.threads().install(simulate).into_iter().collect::<Result<_, Halt>>()?);
             self.journal.as_mut().map_or(Ok(()), |journal| journal.keep(&entry))?;
             entry
         };
@@ -114,9 +115,9 @@ fn text_of(plan: Option<&Plan>) -> String {
     plan.map_or_else(|| NONE.to_owned(), Plan::inline)
 }
 
-fn live(rules: &Template, goal: Goal, plan: &str, replicates: &Range<u64>, stop: &AtomicBool) -> Result<Vec<Episode>, Halt> {
+fn run_plan(rules: &Template, goal: Goal, plan: &str, replicates: &Range<u64>, stop: &AtomicBool) -> Result<Vec<Episode>, Halt> {
     let Some(scenario) = rules.with_adversary(plan) else { return Ok(Vec::new()) };
-    let lot = |first: &u64| {
+    let batch = |first: &u64| {
         let sim = Simulation::new(&scenario, *first);
         let mut sim = if goal == Goal::Control { sim } else { sim.without_pivots() };
         let one = |replicate| {
@@ -125,12 +126,12 @@ fn live(rules: &Template, goal: Goal, plan: &str, replicates: &Range<u64>, stop:
             }
             Episode::of(&mut sim, goal).filter(|_| !stop.load(Ordering::Relaxed))
         };
-        (*first..replicates.end.min(first + LOT)).take_while(|_| !stop.load(Ordering::Relaxed)).map(one).collect()
+        (*first..replicates.end.min(first + BATCH)).take_while(|_| !stop.load(Ordering::Relaxed)).map(one).collect()
     };
-    let firsts: Vec<u64> = replicates.clone().step_by(LOT as usize).collect();
-    match catch_unwind(AssertUnwindSafe(|| firsts.par_iter().with_max_len(1).map(lot).collect::<Option<Vec<Vec<Episode>>>>())) {
+    let firsts: Vec<u64> = replicates.clone().step_by(BATCH as usize).collect();
+    match catch_unwind(AssertUnwindSafe(|| firsts.par_iter().with_max_len(1).map(batch).collect::<Option<Vec<Vec<Episode>>>>())) {
         Ok(_) if stop.load(Ordering::Relaxed) => Err(Halt::Interruption),
-        Ok(lots) => Ok(lots.unwrap_or_default().concat()),
+        Ok(batches) => Ok(batches.unwrap_or_default().concat()),
         Err(panic) => {
             let hint = format!("this is a bug in folkmoot; `--set 'adversary={plan}'` reproduces it, and `--moves` may avoid it");
             Err(refusal(scenario.name.as_ref(), said(panic.as_ref()), "every run to finish", hint).into())

@@ -44,10 +44,10 @@ pub struct Perturbation {
 }
 
 /// Both steps of each assumption, where there are any.
-pub fn reach(scenario: &Scenario, assumptions: &[Parameter]) -> Vec<Perturbation> {
-    let both = |(assumption, said): (usize, &Parameter)| {
+pub fn perturbations(scenario: &Scenario, assumptions: &[Parameter]) -> Vec<Perturbation> {
+    let both = |(assumption, parameter): (usize, &Parameter)| {
         let step = |side| {
-            let (texts, scenario) = moved_together(scenario, &[said], side)?;
+            let (texts, scenario) = moved_together(scenario, &[parameter], side)?;
             Some(Perturbation { assumption, side, to: texts[0].trim_matches('"').to_owned(), scenario })
         };
         [Direction::Half, Direction::Double].into_iter().filter_map(step).collect::<Vec<Perturbation>>()
@@ -57,11 +57,11 @@ pub fn reach(scenario: &Scenario, assumptions: &[Parameter]) -> Vec<Perturbation
 
 /// Several numbers moved by the same factor, the farthest that the scenario allows and that changes it: what stands there then, and the
 /// scenario.
-pub fn moved_together(scenario: &Scenario, said: &[&Parameter], side: Direction) -> Option<(Vec<String>, Scenario)> {
+pub fn moved_together(scenario: &Scenario, parameters: &[&Parameter], side: Direction) -> Option<(Vec<String>, Scenario)> {
     side.factors().into_iter().flat_map(|factor| (0..3).map(move |rounding| (factor, rounding))).find_map(|(factor, rounding)| {
         let new = |parameter: &Parameter| scaled(parameter, factor)[rounding];
-        let edits: Vec<(String, String)> = said.iter().map(|one| (one.path.clone(), one.with(new(one)))).collect();
-        let changes = said.iter().any(|one| (new(one) - one.number).abs() > 1e-9 * one.number.abs());
+        let edits: Vec<(String, String)> = parameters.iter().map(|one| (one.path.clone(), one.with(new(one)))).collect();
+        let changes = parameters.iter().any(|one| (new(one) - one.number).abs() > 1e-9 * one.number.abs());
         let other = changes.then(|| Variant::new(scenario, &edits))??.scenario;
         (other.resolved != scenario.resolved).then(|| (edits.into_iter().map(|(_, text)| text).collect(), other))
     })
@@ -82,21 +82,21 @@ mod tests {
     #[test]
     fn numbers_are_moved_as_far_as_the_scenario_allows() {
         let scenario = Scenario::parse("partnership", PRESETS[0].text).unwrap_or_else(|problems| panic!("{problems}"));
-        let said = |path: &str, number: f64, unit: &str| Parameter {
+        let parameter = |path: &str, number: f64, unit: &str| Parameter {
             path: path.to_owned(),
             number,
             unit: unit.to_owned(),
             by_author: true,
         };
         let assumptions = [
-            said("people.core.context", 0.6, ""),
-            said("people.core.count", 4.0, ""),
-            said("bodies.core.meets.attendance", 80.0, "%"),
-            said("adversary.plan.0.self_deal.every", 30.0, " days"),
-            said("people.core.tolerance", 0.0, ""),
+            parameter("people.core.context", 0.6, ""),
+            parameter("people.core.count", 4.0, ""),
+            parameter("bodies.core.meets.attendance", 80.0, "%"),
+            parameter("adversary.plan.0.self_deal.every", 30.0, " days"),
+            parameter("people.core.tolerance", 0.0, ""),
         ];
         let found: Vec<(usize, &str, String)> =
-            reach(&scenario, &assumptions).into_iter().map(|step| (step.assumption, step.side.name(), step.to)).collect();
+            perturbations(&scenario, &assumptions).into_iter().map(|step| (step.assumption, step.side.name(), step.to)).collect();
         let expected = [
             (0, "half", "0.3"),
             (0, "double", "1"),

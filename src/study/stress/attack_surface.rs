@@ -13,7 +13,7 @@ use folkmoot_model::scenario::{Kind, Scenario};
 use folkmoot_model::world::Ledger;
 
 /// One group at one kind of decision.
-pub struct Front {
+pub struct AttackSurface {
     pub group: String,
     pub members: u32,
     pub kind: String,
@@ -31,7 +31,7 @@ pub struct Front {
     pub habits: Vec<Move>,
 }
 
-impl Front {
+impl AttackSurface {
     pub fn is_of(&self, plan: &Plan) -> bool {
         self.group == plan.insiders.group && self.kind == plan.kind
     }
@@ -49,7 +49,7 @@ impl Front {
     }
 
     /// `None` of a group that sits in no body.
-    pub fn of(scenario: &Scenario, terms: &Terms, ledger: Ledger, kind: &Kind, group: usize) -> Option<Front> {
+    pub fn of(scenario: &Scenario, terms: &Terms, ledger: Ledger, kind: &Kind, group: usize) -> Option<AttackSurface> {
         let own = kind.asked_through(&scenario.bodies, GroupId::at(group))?;
         let target = target(scenario, ledger, kind, own);
         let steals = kind.moves_money && terms.goal.is_theft();
@@ -79,7 +79,7 @@ impl Front {
         let below = Some(Money(target.request.0.saturating_mul(2))).filter(|_| terms.goal == Goal::Money);
         let quit = Quit { below, taken: None, requests: below.is_none().then_some(10) };
         let few = |chamber| (1..=6).map(move |seats| Recruit::of(chamber, seats)).take(chamber.seats as usize);
-        Some(Front {
+        Some(AttackSurface {
             group: scenario.groups[group].name.clone(),
             members: scenario.groups[group].count,
             kind: kind.name.clone(),

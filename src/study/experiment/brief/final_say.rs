@@ -7,18 +7,18 @@ use folkmoot_model::metrics::Weights;
 use folkmoot_model::scenario::Scenario;
 
 /// People are drawn anew for so many trials.
-const DRAWN: u64 = 40;
+const N_REPLICATES: u64 = 40;
 
 /// Costs that stand for all that a source asks for, each as likely as another.
-const COSTS: u32 = 20;
+const N_COST_QUANTILES: u32 = 20;
 
 /// By group, its share of the votes in the last word on a request, and of the cases in which a seat turns that vote by the rules alone;
 /// each 0 to 1, every request counted with the money that it asks for. `None` where there is none.
 pub fn first_day(scenario: &Scenario) -> Vec<[Option<f64>; 2]> {
     let mut words: Vec<(Weights, f64)> =
-        last_words(scenario).into_iter().map(|(at, money)| (Weights::at(scenario, Some(at)), money)).collect();
+        final_stages(scenario).into_iter().map(|(at, money)| (Weights::at(scenario, Some(at)), money)).collect();
     let mut sums = vec![[(0.0, 0.0); 2]; scenario.groups.len()];
-    for replicate in 0..DRAWN {
+    for replicate in 0..N_REPLICATES {
         let simulation = Simulation::new(scenario, replicate);
         for (weights, money) in &mut words {
             weights.reset();
@@ -35,23 +35,23 @@ pub fn first_day(scenario: &Scenario) -> Vec<[Option<f64>; 2]> {
 }
 
 /// The group that has most of the votes in the last word; `None` where nobody has any.
-pub fn most(groups: &[[Option<f64>; 2]]) -> Option<usize> {
+pub fn group_with_most_votes(groups: &[[Option<f64>; 2]]) -> Option<usize> {
     let has = |(group, [votes, _]): (usize, &[Option<f64>; 2])| Some((group, (*votes)?)).filter(|(_, votes)| *votes > 0.0);
     groups.iter().enumerate().filter_map(has).max_by(|one, other| one.1.total_cmp(&other.1)).map(|(group, _)| group)
 }
 
 /// The stages that have the last word on something, and the money a day that it is on.
-fn last_words(scenario: &Scenario) -> Vec<((SourceId, StageId), f64)> {
+fn final_stages(scenario: &Scenario) -> Vec<((SourceId, StageId), f64)> {
     let mut words: Vec<((SourceId, StageId), f64)> = Vec::new();
     for (number, source) in (0_u16..).zip(&scenario.sources) {
         let route = &scenario.kinds[source.kind.idx()].route;
-        for step in 0..COSTS {
-            let cost = source.cost.quantile((f64::from(step) + 0.5) / f64::from(COSTS)).max(0.0);
+        for step in 0..N_COST_QUANTILES {
+            let cost = source.cost.quantile((f64::from(step) + 0.5) / f64::from(N_COST_QUANTILES)).max(0.0);
             let decides = |stage: &folkmoot_base::rules::Stage| {
                 stage.decider != Decider::Nobody && stage.guard.holds(Money((cost * Money::MAJOR as f64) as u64))
             };
             let Some(stage) = route.iter().rposition(decides) else { continue };
-            let Ok(stage) = u8::try_from(in_dispute(route, stage)) else { continue };
+            let Ok(stage) = u8::try_from(stage_after_escalation(route, stage)) else { continue };
             let (at, money) = ((SourceId(number), StageId(stage)), source.per_day * cost);
             match words.iter_mut().find(|(known, _)| *known == at) {
                 Some((_, sum)) => *sum += money,
@@ -63,7 +63,7 @@ fn last_words(scenario: &Scenario) -> Vec<((SourceId, StageId), f64)> {
 }
 
 /// Where a request ends up that is objected to in a stage, and again wherever that leads.
-fn in_dispute(route: &Route, stage: usize) -> usize {
+fn stage_after_escalation(route: &Route, stage: usize) -> usize {
     let next = |at: &usize| match route[*at].on_block {
         Next::Escalate(to) if route[to.idx()].decider != Decider::Nobody => Some(to.idx()),
         _ => None,

@@ -7,13 +7,13 @@ use folkmoot_base::dice::{Dice, Key, Purpose};
 
 /// What decides, the weightiest first: an organisation that ends has nothing left to save; money that is lost is no help to good work; who
 /// leaves requests lying, or has no money for them, stops none; what is stopped comes at no speed, and nor is speed worth bad decisions.
-const ORDER: [Row; 8] = [Row::Failed, Row::Taken, Row::Open, Row::Unpaid, Row::Stopped, Row::Harmful, Row::Wait, Row::Long];
+const CRITERIA: [Row; 8] = [Row::Failed, Row::Taken, Row::Open, Row::Unpaid, Row::Stopped, Row::Harmful, Row::Wait, Row::Long];
 
 /// Resamples of the trials.
-const DRAWS: u64 = 400;
+const N_RESAMPLES: u64 = 400;
 
 /// Fewest trials of which resamples tell anything.
-const FEWEST: usize = 20;
+const MIN_REPLICATES: usize = 20;
 
 /// What is chosen, and how sure that is as far as luck goes.
 #[derive(Clone, Debug, PartialEq, serde::Serialize)]
@@ -47,23 +47,23 @@ impl Trials {
     /// The rule set to choose.
     pub fn choice(&self) -> Recommendation {
         let (n, sets) = (self.n(), self.sets());
-        let matters = ORDER.map(|row| self.matters(row));
+        let matters = CRITERIA.map(|row| self.matters(row));
         let means = self.means(0..n);
-        let best = first(&means, &matters, 0..sets);
+        let best = best_by_criteria(&means, &matters, 0..sets);
         let dice = Dice::new(0, 0);
         let mut times = vec![0; sets];
-        for draw in 0..if n < FEWEST { 0 } else { DRAWS } {
+        for draw in 0..if n < MIN_REPLICATES { 0 } else { N_RESAMPLES } {
             let mut dice = dice.stream(Purpose::Resample, Key::of("choice"), Key::of("trials").nth(draw), 0);
             let drawn: Vec<usize> = (0..n).map(|_| (dice.uniform() * n as f64) as usize).collect();
-            times[first(&self.means(drawn.iter().copied()), &matters, 0..sets)] += 1;
+            times[best_by_criteria(&self.means(drawn.iter().copied()), &matters, 0..sets)] += 1;
         }
-        let share = |set: usize| f64::from(times[set]) / DRAWS as f64;
+        let share = |set: usize| f64::from(times[set]) / N_RESAMPLES as f64;
         let others = || (0..sets).filter(|set| *set != best);
         let is_sure = share(best) >= LEVEL;
         // Where luck decides, the next is whom it would choose instead.
         let rival = others().max_by_key(|set| times[*set]).filter(|set| times[*set] > 0 && !is_sure);
-        let next = rival.or_else(|| (sets > 1).then(|| first(&means, &matters, others()))).unwrap_or(best);
-        let is_out = (0..sets).map(|set| n >= FEWEST && share(set) <= 1.0 - LEVEL).collect();
+        let next = rival.or_else(|| (sets > 1).then(|| best_by_criteria(&means, &matters, others()))).unwrap_or(best);
+        let is_out = (0..sets).map(|set| n >= MIN_REPLICATES && share(set) <= 1.0 - LEVEL).collect();
         Recommendation { best, next, is_sure, is_out }
     }
 
@@ -73,7 +73,7 @@ impl Trials {
             let pair = one[*row as usize].zip(other[*row as usize]);
             pair.is_some_and(|(one, other)| other - one > self.matters(*row))
         };
-        ORDER.into_iter().find(is_better)
+        CRITERIA.into_iter().find(is_better)
     }
 
     /// The rule set to choose, where that is surely another than `set` and better by what matters; else `set`.
@@ -108,11 +108,11 @@ impl Trials {
 }
 
 /// Who is left when all others have dropped out; of several that are alike, the one that loses least money.
-fn first(means: &[Means], matters: &[f64; 8], sets: impl Iterator<Item = usize>) -> usize {
+fn best_by_criteria(means: &[Means], matters: &[f64; 8], sets: impl Iterator<Item = usize>) -> usize {
     // Nothing made or taken is nothing lost; where no decision falls, the wait has no end.
     let value = |set: usize, row: Row| means[set][row as usize].unwrap_or(if row.is_wait() { f64::INFINITY } else { 0.0 });
     let mut left: Vec<usize> = sets.collect();
-    for (row, matters) in ORDER.into_iter().zip(matters) {
+    for (row, matters) in CRITERIA.into_iter().zip(matters) {
         let least = left.iter().map(|&set| value(set, row)).fold(f64::INFINITY, f64::min);
         left.retain(|&set| value(set, row) <= least + matters);
     }
@@ -132,7 +132,7 @@ mod tests {
             [Some(taken), Some(0.0), Some(0.4), Some(stopped), Some(0.0), Some(0.0), Some(wait), Some(30.0), Some(failed)]
                 as Means
         };
-        let choose = |sets: &[Means]| first(sets, &matters, 0..sets.len());
+        let choose = |sets: &[Means]| best_by_criteria(sets, &matters, 0..sets.len());
         assert_eq!(choose(&[of(50_000.0, 0.0, 1.0, 0.0), of(10_000.0, 0.3, 40.0, 0.0)]), 1, "money before good work and speed");
         assert_eq!(choose(&[of(12_000.0, 0.03, 11.0, 0.0), of(8_000.0, 0.27, 7.0, 0.0)]), 0, "good work before speed");
         assert_eq!(choose(&[of(12_000.0, 0.03, 11.0, 0.0), of(8_000.0, 0.04, 7.0, 0.0)]), 1, "then speed");

@@ -1,7 +1,7 @@
 //! Evaluates an attack plan on random numbers that no search used. Only these results are reported.
 
 use super::episode::Episode;
-use super::evaluator::under_attack;
+use super::plan_evaluator::under_attack;
 use super::successive_halving::Search;
 use super::{Goal, Halt, Plan};
 use crate::runs::variants::Variant;
@@ -98,10 +98,10 @@ impl Search<'_, '_> {
     /// The verdict on a plan; `None` if the rules refuse it.
     pub fn judge(&mut self, plan: &Plan) -> Result<Option<Attack>, Halt> {
         let episodes = self.lab.run(self.rules, self.terms.goal, &[Some(plan)], 0..self.terms.replicates)?.swap_remove(0);
-        Ok(self.sum_up(plan, &episodes))
+        Ok(self.summarise(plan, &episodes))
     }
 
-    fn sum_up(&self, plan: &Plan, episodes: &[Episode]) -> Option<Attack> {
+    fn summarise(&self, plan: &Plan, episodes: &[Episode]) -> Option<Attack> {
         let all = |of: &dyn Fn(&Episode) -> f64| episodes.iter().map(of).collect::<Vec<f64>>();
         let (damage, gain) = (all(&|episode| self.damage(episode)), all(&|episode| self.gain(episode, 1.0)));
         let per_run = |count: &dyn Fn(&Episode) -> u32| stats::mean(&all(&|episode| count(episode).into())).unwrap_or(0.0);

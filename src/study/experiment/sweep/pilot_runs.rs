@@ -28,31 +28,31 @@ pub struct Probe {
 }
 
 /// Points that are tried, and runs of each: the first is slower, because it finds no buffers.
-const POINTS: usize = 6;
-const RUNS: u64 = 2;
+const PILOT_POINTS: usize = 6;
+const RUNS_PER_POINT: u64 = 2;
 
 /// Nobody wants to wait longer to hear how long it takes.
 pub const ENOUGH: Duration = Duration::from_secs(2);
 
 /// Bytes of a row of `summary.csv`, and of one of `series.csv`, about.
-const SUMMARY: u64 = 220;
-const SERIES: u64 = 140;
+const SUMMARY_ROW_BYTES: u64 = 220;
+const SERIES_ROW_BYTES: u64 = 140;
 
 /// Tries a few runs at points spread over the plan.
 pub fn probe(plan: &Plan, threads: usize) -> Probe {
-    probe_within(ENOUGH, plan, threads)
+    probe_with_limit(ENOUGH, plan, threads)
 }
 
-fn probe_within(enough: Duration, plan: &Plan, threads: usize) -> Probe {
+fn probe_with_limit(enough: Duration, plan: &Plan, threads: usize) -> Probe {
     let stop = AtomicBool::new(false);
     let layout = sweep::layout(plan);
     let n = plan.points.len();
-    let shown = n.min(POINTS);
+    let shown = n.min(PILOT_POINTS);
     let (mut bytes, mut tried, mut cut) = (0, 0, false);
     let clock = Stopwatch::start();
     for number in (0..shown).map(|idx| idx * n / shown) {
         let mut worker = worker(plan, number, &stop).with_limit(Some(enough));
-        for run in (0..RUNS).filter_map(|replicate| worker.run(replicate)) {
+        for run in (0..RUNS_PER_POINT).filter_map(|replicate| worker.run(replicate)) {
             bytes += layout.row(&run).len() as u64;
             tried += 1;
             cut = run.status == Status::TimedOut;
@@ -66,7 +66,7 @@ fn probe_within(enough: Duration, plan: &Plan, threads: usize) -> Probe {
     }
     let seconds_each = clock.elapsed().as_secs_f64() / tried.max(1) as f64;
     let runs = plan.runs(None);
-    let of_point = plan.columns.len() as u64 * SUMMARY + layout.n_series as u64 * SERIES;
+    let of_point = plan.columns.len() as u64 * SUMMARY_ROW_BYTES + layout.n_series as u64 * SERIES_ROW_BYTES;
     let tables = runs * bytes / tried.max(1) as u64 + n as u64 * of_point;
     Probe { runs, tried, cut, seconds_each, seconds: seconds_each * runs as f64 / threads.max(1) as f64, bytes: tables }
 }
@@ -79,7 +79,7 @@ mod tests {
     #[test]
     fn no_run_is_tried_after_one_that_ran_out_of_time() {
         let scenario = Scenario::load("../../scenarios/partnership.toml").expect("a shipped scenario");
-        let probe = probe_within(Duration::ZERO, &Plan::of(&scenario, 5), 1);
+        let probe = probe_with_limit(Duration::ZERO, &Plan::of(&scenario, 5), 1);
         assert_eq!((probe.tried, probe.cut), (1, true));
     }
 }
