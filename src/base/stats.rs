@@ -155,7 +155,7 @@ impl fmt::Display for Method {
     }
 }
 
-/// A range that covers the truth with a stated probability.
+/// A confidence interval, and the method that produced it.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Interval {
     /// Lower end.

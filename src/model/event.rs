@@ -23,7 +23,7 @@ pub enum Ballot {
     Veto,
 }
 
-/// How a proposal left its route for good.
+/// The final outcome of a proposal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Outcome {
     /// Accepted and carried out.

@@ -8,7 +8,7 @@ use super::{Estimate, Method};
 use crate::math::fraction::{Fraction, quotient};
 use num_bigint::BigUint;
 
-/// The indices that rest on swings: coalitions that win with a player and lose without.
+/// The Banzhaf and Coleman power indices, which count swings: coalitions that win with a player and lose without.
 ///
 /// One entry per player in the order of the game.
 /// The harmonic mean of `prevent` and `initiate` is `absolute`.

@@ -3,7 +3,7 @@
 use super::concentration::{fewest, largest_first};
 use thiserror::Error;
 
-/// A game in which a coalition wins when it has enough weight, where enough may depend on how many heads it has.
+/// A weighted voting game: a coalition wins if its weight reaches a quota, which may depend on its number of players (heads).
 ///
 /// ```text
 ///   quota

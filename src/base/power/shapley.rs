@@ -8,7 +8,7 @@ use super::{Estimate, Method};
 use crate::math::fraction::Fraction;
 use num_bigint::BigUint;
 
-/// The probability of being the one who turns the decision, by player in the order of the game.
+/// The Shapley-Shubik power index: each player's probability of being pivotal when players join in random order.
 ///
 /// `sum over coalitions of s others that the player turns: s! (n - 1 - s)! / n!`; sum 1 over all players.
 ///

@@ -4,7 +4,7 @@ use super::student::{student_quantile, student_tail};
 use super::{Interval, Method};
 use crate::math;
 
-/// The mean, summed in the order given; `None` of nothing.
+/// Returns the arithmetic mean, summed in the order given; `None` if there are no values.
 pub fn mean(values: &[f64]) -> Option<f64> {
     (!values.is_empty()).then(|| values.iter().sum::<f64>() / values.len() as f64)
 }

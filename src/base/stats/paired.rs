@@ -3,7 +3,7 @@
 use super::{Error, Interval, Method, mean, sd};
 use crate::math;
 
-/// What pairs of runs say of a difference.
+/// The mean difference between two samples of paired runs, with its confidence interval and p value.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Paired {
     /// Pairs.

@@ -143,7 +143,7 @@ impl Unit {
     }
 }
 
-/// One thing that is measured: by default of the whole organisation.
+/// The definition of a metric: its id, unit and computation. By default it measures the whole organisation.
 pub struct Metric<F = fn(&Record) -> Option<f64>> {
     /// Id: CSV column, axis, key. Once published it stays.
     pub id: &'static str,

@@ -11,7 +11,7 @@ use crate::world::World;
 use folkmoot_base::rules::Ending;
 use folkmoot_base::units::{ProposalId, Tick, Ticks, share_of};
 
-/// The story of one run so far.
+/// Collects the events and state of one run, from which the metrics are computed. Call [`Record::observe`] after every tick.
 #[derive(Clone, Debug)]
 pub struct Record<'s> {
     /// What is run.

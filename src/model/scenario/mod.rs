@@ -78,7 +78,7 @@ use std::ops::Range;
 /// is refused.
 pub const MOST_MONEY: f64 = folkmoot_base::dice::MOST;
 
-/// Everything that a run depends on, besides the replicate's number.
+/// A checked description of an organisation and its rules. With a replicate number, it determines a run completely.
 #[derive(Clone, Debug)]
 pub struct Scenario {
     /// The same with nobody leaning towards funders, where their pull is measured.

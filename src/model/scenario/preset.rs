@@ -11,7 +11,7 @@ pub struct Preset {
     pub text: &'static str,
 }
 
-/// All presets.
+/// The built-in scenarios, each with its name and TOML text. [`Scenario::parse`](super::Scenario::parse) reads one.
 pub const PRESETS: [Preset; 6] = [
     Preset { name: "partnership", text: include_str!("presets/partnership.toml") },
     Preset { name: "board_approval", text: include_str!("presets/board_approval.toml") },

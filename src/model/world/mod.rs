@@ -49,7 +49,7 @@ use crate::scenario::Scenario;
 use folkmoot_base::dice::{Dice, Key, Purpose};
 use folkmoot_base::units::{KindId, PartyId, Point, ProposalId, Tick};
 
-/// Everything that changes in a run of a scenario.
+/// The state of a run: members, seats, proposals, money and work.
 pub struct World<'s> {
     // The run: written in this file only.
     scenario: &'s Scenario,

@@ -8,7 +8,7 @@ use crate::runs::{Identity, MODEL_VERSION};
 use folkmoot_model::metrics::{Column, Columns};
 use folkmoot_model::scenario::{Problem, Scenario};
 
-/// All that an experiment asks for.
+/// A checked experiment: its design points, each with its scenario, and the replicates and metrics to run.
 #[derive(Clone)]
 pub struct Plan {
     /// Name of the experiment.

@@ -62,7 +62,7 @@ pub struct Top {
     worlds: Option<IgnoredAny>,
 }
 
-/// What stands in for the file's own words.
+/// Overrides of the settings in an experiment file; `None` keeps the value in the file.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Instead {
     /// Root of all randomness.

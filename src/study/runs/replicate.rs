@@ -44,7 +44,7 @@ impl Status {
     }
 }
 
-/// What is kept of one replicate. A failed run has no values at all.
+/// The result of one replicate: its status and the values of its metrics. A failed run has no values.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Run {
     /// Its point among those of the experiment, from 0.

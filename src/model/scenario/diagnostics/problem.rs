@@ -165,7 +165,7 @@ struct Excerpt {
     span: Range<usize>,
 }
 
-/// Everything that is wrong, in the order of the file.
+/// The errors in a scenario or experiment file, in file order, each with its place and a suggested fix.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub struct Problems(pub Vec<Problem>);
 
