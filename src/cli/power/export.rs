@@ -3,7 +3,7 @@
 use super::route_power::WholeWay;
 use super::sheet::Sheet;
 use super::stages::AtRest;
-use super::{route_text, words};
+use super::{route_text, text};
 use crate::cli::number_format::header;
 use crate::cli::{Failure, Output, messages};
 use crate::export::{Chart, Dot, Picture};
@@ -96,7 +96,7 @@ fn dots(sheet: &Sheet) -> Vec<Dot<'_>> {
 
 fn portrait<'s>(sheet: &'s Sheet, subject: &str, command: &'s str) -> Picture<'s> {
     let dots = dots(sheet);
-    let (title, question, note) = (title(&dots), format!("{subject}: {}", sheet.rule()), words::method(sheet));
+    let (title, question, note) = (title(&dots), format!("{subject}: {}", sheet.rule()), text::method(sheet));
     Picture { title, question, note, command, drawn: Chart::Seats(dots) }
 }
 

@@ -8,7 +8,7 @@ mod route_power;
 mod route_text;
 pub mod sheet;
 pub mod stages;
-mod words;
+mod text;
 
 use super::command_line::Line;
 use super::scenario::{self, Edit};
@@ -125,7 +125,7 @@ fn of_weights(args: &Args) -> Result<ExitCode, Failure> {
     let sheet = input::sheet(given, args.quota.as_deref(), args.seed.unwrap_or(SEED))?;
     let command = command(args);
     args.out.iter().try_for_each(|path| export::refuse(path, args.force))?;
-    Output::of(args.json, || words::of_sheet(&sheet, &[], &str::to_owned), || json::of_sheet(&sheet)).print()?;
+    Output::of(args.json, || text::of_sheet(&sheet, &[], &str::to_owned), || json::of_sheet(&sheet)).print()?;
     if let Some(path) = &args.out {
         export::one_picture(&sheet, path, &command)?;
         messages::say(&format!("plot: {}", path.display()));
@@ -141,7 +141,7 @@ fn of_scenario(args: &Args, path: &std::path::Path) -> Result<ExitCode, Failure>
         args.json,
         || {
             route_text::finding(&scenario, &whole).unwrap_or_default()
-                + &words::of_scenario(&scenario, &route_text::words(&scenario, &whole), &stages)
+                + &text::of_scenario(&scenario, &route_text::words(&scenario, &whole), &stages)
         },
         || json::of_scenario(&scenario, &whole, &stages),
     );

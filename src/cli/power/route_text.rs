@@ -2,7 +2,7 @@
 
 use super::route_power::{Franchise, Player, WayPower, WholeWay};
 use super::sheet::INDICES;
-use super::words::{index, label};
+use super::text::{index, label};
 use crate::cli::number_format::{aligned, header};
 use crate::cli::trace_text::{wrapped, wrapped_after};
 use crate::power::{Estimate, Method};

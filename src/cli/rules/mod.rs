@@ -1,7 +1,7 @@
 //! `folkmoot rules`: looks up and searches the scenario keys, from the catalogue that the scenario reader defines.
 
 mod search;
-mod words;
+mod text;
 
 use super::key_examples::{self, KeyExample};
 use super::{Failure, Output, number_format};
@@ -61,20 +61,20 @@ struct Lemma {
 /// When nothing matches.
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     if args.name.is_empty() {
-        return Output::of(args.json, words::overview, || lemmas(&words::outline(), None)).print();
+        return Output::of(args.json, text::overview, || lemmas(&text::outline(), None)).print();
     }
     let name = args.name.join(" ");
     let (named, found) = (look_up(&name), search::search(&name));
     if !named.is_empty() {
         let others: Vec<&Term> = found.related.iter().copied().filter(|term| !named.contains(term)).collect();
-        let text = || words::pages(&named) + &words::key_list("See also", &others);
+        let text = || text::pages(&named) + &text::key_list("See also", &others);
         return Output::of(args.json, text, || lemmas(&named, None)).print();
     }
     let terms = [found.related.as_slice(), found.mentions.as_slice()].concat();
     if terms.is_empty() {
         return Err(unknown(&name));
     }
-    Output::of(args.json, || words::search_results(&name, &found), || lemmas(&terms, found.limitation)).print()
+    Output::of(args.json, || text::search_results(&name, &found), || lemmas(&terms, found.limitation)).print()
 }
 
 fn lemmas(terms: &[&'static Term], limitation: Option<&'static str>) -> Vec<Lemma> {

@@ -1,7 +1,7 @@
 //! The table of rule changes that `stress` proposes.
 
 use super::Case;
-use super::words::{how, paragraph, verb, with_interval};
+use super::text::{how, paragraph, verb, with_interval};
 use crate::cli::command_line::Line;
 use crate::cli::number_format::{aligned, header};
 use crate::story::words::joined;

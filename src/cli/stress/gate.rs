@@ -1,6 +1,6 @@
 //! `stress --gate`: tests each limit against the plan that exceeds it most often.
 
-use super::words::{NOT_SIMULATED, how, paragraph, success, verb, with_interval};
+use super::text::{NOT_SIMULATED, how, paragraph, success, verb, with_interval};
 use super::{Case, tables};
 use crate::cli::Output;
 use crate::stress::{Gate, Halt, Lab, LimitState, Ruling, Terms};

@@ -1,10 +1,10 @@
 //! `folkmoot stress`: how a rule set can be attacked, at what cost, and which change helps most.
 
 mod changes;
-mod charts;
 mod gate;
+mod plots;
 mod tables;
-mod words;
+mod text;
 
 use super::command_line::Line;
 use super::run_options::{self, STOP};

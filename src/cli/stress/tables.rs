@@ -1,7 +1,7 @@
 //! Files that `stress` writes: every plan as a scenario, and two tables.
 
 use super::changes::{lettered, name};
-use super::words::how;
+use super::text::how;
 use crate::cli::Output;
 use crate::cli::command_line::Line;
 use crate::cli::number_format::header;

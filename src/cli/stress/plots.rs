@@ -2,7 +2,7 @@
 
 use super::Case;
 use super::changes::{days, lettered, name};
-use super::words::verb;
+use super::text::verb;
 use crate::export::{Chart, Picture, Plane, Track};
 use crate::stress::{Goal, Mean, Remedies, Remedy};
 use folkmoot_base::format::percent;
