@@ -1,12 +1,13 @@
 //! `folkmoot check`: validates a scenario and shows it in full.
 
-use super::number_format::count;
-use super::{Failure, Output, messages};
-use crate::experiment::counterfactual;
+use super::number_format::{behind, count};
+use super::run_options::{self, STOP};
+use super::{Failure, Output, messages, scenario};
+use crate::experiment::dead::Baseline;
+use crate::report::check::{CheckReport, InertParametersReport, Parameter};
 use crate::rules::Flaw;
-use crate::scenario::{Problem, Problems, Scenario, Severity, in_bytes, json_schema};
+use crate::scenario::{Problems, Scenario, in_bytes, json_schema};
 use folkmoot_base::format;
-use serde_json::{Value, json};
 use std::path::PathBuf;
 use std::process::ExitCode;
 
@@ -49,8 +50,8 @@ pub struct Args {
     #[arg(required_unless_present = "schema")]
     scenario: Option<PathBuf>,
     /// Override the scenario key at a dotted path before checking; may be repeated
-    #[arg(long = "set", value_name = "PATH=VALUE", value_parser = super::scenario::edit)]
-    sets: Vec<super::scenario::Edit>,
+    #[arg(long = "set", value_name = "PATH=VALUE", value_parser = scenario::edit)]
+    sets: Vec<scenario::Edit>,
     /// Print the whole scenario with every default filled in
     #[arg(long)]
     resolved: bool,
@@ -66,95 +67,71 @@ pub struct Args {
     pub json: bool,
 }
 
-/// Does what the arguments say.
+/// Number of runs in which `--dead` looks for an effect of each value.
+const REPLICATES: u64 = 8;
+
+/// Checks the scenario, or prints the schema.
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
-    let Some(path) = &args.scenario else {
-        return messages::print(&format!("{:#}\n", json_schema()));
-    };
+    let Some(path) = &args.scenario else { return messages::print(&format!("{:#}\n", json_schema())) };
     if args.dead {
-        return super::inert_parameters::dead(path, &args.sets, args.json);
+        let name = scenario::load(path, &args.sets)?.name;
+        run_options::begin();
+        let baseline = Baseline::of_file(path, &args.sets, REPLICATES)?;
+        let report =
+            InertParametersReport::new(&name, &baseline, run_options::threads(None), &STOP)?.ok_or_else(run_options::gone)?;
+        return Output::of(args.json, || inert_parameters(&report), || &report).print();
     }
-    let (scenario, warnings, untried) = Scenario::review(path, &args.sets)?;
-    // Without the rule that its question is about, it must be a scenario too.
-    counterfactual(&scenario)?;
-    let words = Problems(warnings.clone()).render(messages::colour());
-    if !args.json && !words.is_empty() {
-        messages::say_rendered(words.trim_end());
+    let (scenario, problems, untried) = Scenario::review(path, &args.sets)?;
+    let report = CheckReport::new(&scenario, &problems, untried, args.resolved)?;
+    if !args.json && !problems.is_empty() {
+        messages::say_rendered(Problems(problems).render(messages::colour()).trim_end());
     }
-    let whole = || match args.resolved {
-        true => scenario.resolved.clone(),
-        false => summary(&scenario) + &demand(&scenario) + &at_full_approval(&scenario, &warnings) + &not_tried(&untried),
-    };
-    Output::of(args.json, whole, || as_json(&scenario, &warnings, &untried, args.resolved)).print()
+    Output::of(args.json, || report.resolved.clone().unwrap_or_else(|| summary(&scenario, &report)), || &report).print()
 }
 
-fn as_json(scenario: &Scenario, warnings: &[Problem], untried: &[String], is_resolved: bool) -> Value {
-    let outlook = scenario.outlook();
-    let loads: Value = scenario.cells.iter().zip(&outlook.loads).map(|(cell, load)| (cell.name.clone(), json!(load))).collect();
-    let listed =
-        |severity| warnings.iter().filter(|problem| problem.severity == severity).map(Problem::json).collect::<Vec<Value>>();
-    json!({
-        "name": scenario.name,
-        "warnings": listed(Severity::Warning),
-        "notes": listed(Severity::Note),
-        "untried": untried,
-        "parties": scenario.demand.parties,
-        "proposals": scenario.demand.proposals().round(),
-        "ticks": scenario.horizon.0,
-        "dates": scenario.demand.dates,
-        "bytes": scenario.demand.bytes().round(),
-        "loads": loads,
-        "runway_months": outlook.runway_months,
-        "resolved": is_resolved.then_some(&scenario.resolved),
-    })
-}
-
-fn summary(scenario: &Scenario) -> String {
-    format!(
-        "{} is valid: {}, {}, {}, {}, {}\n",
-        scenario.name,
-        count(scenario.demand.parties as usize, "member", "members"),
+/// Describes the scenario's size, what one run needs, and what full approval would ask of cells and money.
+fn summary(scenario: &Scenario, report: &CheckReport) -> String {
+    let parts = [
+        count(report.parties as usize, "member", "members"),
         count(scenario.bodies.len(), "body", "bodies"),
         count(scenario.cells.len(), "cell", "cells"),
         count(scenario.sources.len(), "proposal stream", "proposal streams"),
         count(scenario.kinds.len(), "kind of decision", "kinds of decision"),
-    )
-}
-
-/// What one run asks for.
-fn demand(scenario: &Scenario) -> String {
-    let demand = &scenario.demand;
-    let dates = count(demand.dates as usize, "reporting date", "reporting dates");
-    let (ticks, ideas) = (count(scenario.horizon.0 as usize, "tick", "ticks"), format::fixed(demand.proposals(), 0));
-    format!("a run has {ticks}, {dates} and about {ideas} proposals, and needs about {} of memory\n", in_bytes(demand.bytes()))
-}
-
-/// What would be asked of cells and money if everything submitted were approved.
-fn at_full_approval(scenario: &Scenario, warnings: &[Problem]) -> String {
-    let outlook = scenario.outlook();
-    let loads = scenario.cells.iter().zip(&outlook.loads);
-    let loads: Vec<String> = loads.map(|(cell, load)| format!("{} {}", cell.name, format::whole_percent(*load))).collect();
-    let mut text = String::new();
+    ];
+    let mut text = format!("{} is valid: {}\n", report.name, parts.join(", "));
+    let dates = count(report.dates as usize, "reporting date", "reporting dates");
+    let (ticks, proposals) = (count(report.ticks as usize, "tick", "ticks"), format::fixed(scenario.demand.proposals(), 0));
+    let memory = in_bytes(scenario.demand.bytes());
+    text += &format!("a run has {ticks}, {dates} and about {proposals} proposals, and needs about {memory} of memory\n");
+    let loads: Vec<String> = report.loads.iter().map(|(cell, load)| format!("{cell} {}", format::whole_percent(*load))).collect();
     if !loads.is_empty() {
         text += &format!("if every proposal were approved, the load on cells would be: {}\n", loads.join(", "));
     }
-    if let Some(months) = outlook.runway_months {
+    if let Some(months) = report.runway_months {
+        let horizon = scenario.outlook().horizon_months;
         text += if loads.is_empty() { "if every proposal were approved," } else { "and" };
-        text += &format!(" the money would last {months:.1} months (a run lasts {:.1})\n", outlook.horizon_months);
-        if months >= outlook.horizon_months && warnings.iter().any(|warning| warning.flaw == Some(Flaw::ShortRunway)) {
+        text += &format!(" the money would last {months:.1} months (a run lasts {horizon:.1})\n");
+        if months >= horizon && report.warnings.iter().any(|warning| warning.flaw == Some(Flaw::ShortRunway)) {
             text += "but not all of that money is available when work needs it: see the warning\n";
         }
+    }
+    // An untested stage has no warnings, which must not be read as approval.
+    for stage in report.untried.iter().map(|path| crate::text::visible(path)) {
+        text += &format!("not tested: participation in `{stage}`, because the pilot runs make too few decisions there\n");
     }
     text
 }
 
-/// That nothing is said of a stage must not pass for approval.
-fn not_tried(stages: &[String]) -> String {
-    let line = |path: &String| {
-        format!(
-            "not tested: participation in `{}`, because the pilot runs make too few decisions there\n",
-            crate::text::visible(path)
-        )
+fn inert_parameters(InertParametersReport { name, replicates, moved, dead, refused, failed }: &InertParametersReport) -> String {
+    let section = |heading: &str, label: &str, parameters: &[Parameter]| {
+        let line = |Parameter { path, value, tried, failure }: &Parameter| {
+            format!("  {path} = {value}   {label}: {}\n", failure.clone().unwrap_or_else(|| tried.join(", ")))
+        };
+        behind(&format!("\n{heading}:\n"), &parameters.iter().map(line).collect::<String>())
     };
-    stages.iter().map(line).collect()
+    let total = moved + dead.len() + refused.len() + failed.len();
+    format!("{name}: {moved} of {total} parameters affect at least one metric ({replicates} runs for each value tested)\n")
+        + &section("Parameters with no effect on any metric in these runs", "values tested", dead)
+        + &section("Parameters not tested, because no other value is valid without further changes", "values rejected", refused)
+        + &section("Parameters for which a run failed (please report this as a bug)", "error", failed)
 }

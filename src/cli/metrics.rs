@@ -3,7 +3,6 @@
 use super::{Failure, Output, number_format};
 use crate::folder::{direction, unit, when};
 use crate::metrics::{self, Better, Column, Columns, Unit};
-use crate::scenario::Scenario;
 use serde_json::Value;
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -36,8 +35,8 @@ pub struct Args {
 /// What is wrong with the scenario.
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let entries: Vec<Entry> = match &args.scenario {
-        Some(path) => columns(&super::scenario::load(path, &[])?),
-        None => metrics::all().map(of_metric).chain(metrics::families().map(of_metric)).collect(),
+        Some(path) => Columns::of(&super::scenario::load(path, &[])?).all().map(column_entry).collect(),
+        None => metrics::all().map(metric_entry).chain(metrics::families().map(metric_entry)).collect(),
     };
     let objects = entries.iter().map(|entry| KEYS.into_iter().zip(entry.clone()).collect::<Value>());
     // Sources are for programs: a table has no room for them.
@@ -45,23 +44,20 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     Output::of(args.json, || number_format::aligned(rows), || objects.collect::<Value>()).print()
 }
 
-/// What is said of a metric.
+/// The fields listed for each metric.
 const KEYS: [&str; 6] = ["id", "unit", "better", "when", "definition", "source"];
 
-/// The same of one of them.
+/// One metric's values of [`KEYS`].
 type Entry = [String; 6];
 
 fn entry(id: &str, (in_unit, better, has_series): (Unit, Better, bool), definition: &str, source: &str) -> Entry {
     [id, unit(in_unit), direction(better), when(has_series), definition, source].map(str::to_owned)
 }
 
-fn of_metric<F: Copy>(metric: &metrics::Metric<F>) -> Entry {
+fn metric_entry<F: Copy>(metric: &metrics::Metric<F>) -> Entry {
     entry(metric.id, (metric.unit, metric.better, metric.value.at_date().is_some()), metric.definition, metric.source)
 }
 
-fn columns(scenario: &Scenario) -> Vec<Entry> {
-    let columns = Columns::of(scenario);
-    let one =
-        |column: &Column| entry(&column.id, (column.unit, column.better, column.has_series()), &column.definition, column.source);
-    columns.all().map(one).collect()
+fn column_entry(column: &Column) -> Entry {
+    entry(&column.id, (column.unit, column.better, column.has_series()), &column.definition, column.source)
 }

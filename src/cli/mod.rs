@@ -11,7 +11,6 @@ mod compare;
 mod completions;
 mod discover;
 mod explain;
-mod inert_parameters;
 mod key_examples;
 mod man;
 mod merge;

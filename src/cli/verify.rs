@@ -1,12 +1,11 @@
 //! `folkmoot verify`: checks that a result folder matches its scenario.
 
-use super::progress::replay;
 use super::run_options::{self, STOP};
 use super::{Failure, Output, WRONG_REQUEST};
 use crate::experiment::origin::Origin;
-use crate::experiment::verify::{Difference, Files, Verification, VerifyRequest, verify};
-use crate::runs::MODEL_VERSION;
-use serde_json::{Value, json};
+use crate::experiment::verify::{Difference, Files, VerifyRequest};
+use crate::folder::Manifest;
+use crate::report::verify::VerifyReport;
 use std::path::PathBuf;
 use std::process::ExitCode;
 
@@ -57,90 +56,59 @@ pub struct Args {
     pub json: bool,
 }
 
-/// Differing rows that are told one by one.
-const TOLD: usize = 5;
+/// Maximum number of differing rows that are listed.
+const MAX_LISTED: usize = 5;
 
-/// Checks it.
+/// Verifies the folder.
 ///
 /// # Errors
-/// When the folder holds no results, or the machine is at fault.
+/// When the folder holds no results, or cannot be read.
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let origin = Origin::of(&args.folder)?;
     run_options::begin();
     let threads = run_options::threads(args.threads);
     let request = VerifyRequest { origin: &origin, sample: args.sample, seed: args.seed, threads };
-    let verdict = verify(&request, &STOP)?.ok_or_else(run_options::gone)?;
-    Output::of(args.json, || in_words(&origin, &verdict, args.seed), || as_json(&origin, &verdict)).print()?;
-    Ok(match (verdict.files, verdict.differing.is_empty()) {
+    let report = VerifyReport::new(&request, &STOP)?.ok_or_else(run_options::gone)?;
+    Output::of(args.json, || render(&report, &origin.manifest, args.seed), || &report).print()?;
+    Ok(match (report.files, report.differing.is_empty()) {
         (Files::Changed, _) => ExitCode::FAILURE,
         (_, true) => ExitCode::SUCCESS,
-        (_, false) if origin.same_version() => ExitCode::FAILURE,
+        (_, false) if report.same_model => ExitCode::FAILURE,
         (_, false) => ExitCode::from(WRONG_REQUEST),
     })
 }
 
-fn as_json(origin: &Origin, verdict: &Verification) -> Value {
-    let Verification { files, rows, sampled, left_out, differing } = verdict;
-    let files = match files {
-        Files::Same => "same",
-        Files::Changed => "changed",
-        Files::Unfinished => "unfinished",
-    };
-    let one = |difference: &Difference| {
-        let Difference { run_id, line, column, found, expected } = difference;
-        let replay = replay(run_id, &origin.folder);
-        json!({ "run_id": run_id, "line": line, "column": column, "found": found, "expected": expected, "replay": replay })
-    };
-    json!({
-        "folder": origin.folder.display().to_string(),
-        "name": origin.manifest.name,
-        "status": origin.manifest.status.word(),
-        "model_version": origin.manifest.model_version,
-        "this_version": MODEL_VERSION,
-        "commit": origin.manifest.commit,
-        "same_model": origin.same_version(),
-        "files": files,
-        "rows": rows,
-        "sampled": sampled,
-        "left_out": left_out,
-        "differing": differing.iter().map(one).collect::<Vec<_>>(),
-    })
-}
-
-fn in_words(origin: &Origin, verdict: &Verification, seed: u64) -> String {
-    let manifest = &origin.manifest;
-    let mut text = format!("{}: `{}`, {}\n", origin.folder.display(), manifest.name, manifest.status.word());
-    if !origin.same_version() {
-        text += &format!("version  written by {}; this build has model version {MODEL_VERSION}\n", manifest.describe_model());
+fn render(report: &VerifyReport, manifest: &Manifest, seed: u64) -> String {
+    let mut text = format!("{}: `{}`, {}\n", report.folder, report.name, report.status);
+    if !report.same_model {
+        text +=
+            &format!("version  written by {}; this build has model version {}\n", manifest.describe_model(), report.this_version);
     }
-    text += match verdict.files {
+    text += match report.files {
         Files::Same => "files    unchanged\n",
         Files::Changed => "files    CHANGED since they were written: they do not match the hash in manifest.json\n",
         Files::Unfinished => "files    incomplete: only rows can be checked\n",
     };
-    if !origin.same_version() && !verdict.differing.is_empty() {
-        let build = manifest.describe_build();
-        return text
-            + &format!(
-                "rows     cannot be checked, because the two models give different values\n\nTo check the rows, use {build}.\n"
-            );
+    if !report.same_model && !report.differing.is_empty() {
+        text += "rows     cannot be checked, because the two models give different values\n";
+        return text + &format!("\nTo check the rows, use {}.\n", manifest.describe_build());
     }
-    let compared = verdict.sampled - verdict.left_out;
-    let outcome = match verdict.differing.len() {
-        0 if origin.same_version() => "the same bytes".to_owned(),
+    let compared = report.sampled - report.left_out;
+    let outcome = match report.differing.len() {
+        0 if report.same_model => "the same bytes".to_owned(),
         0 => "the same values".to_owned(),
         n => format!("{n} DIFFER"),
     };
-    text += &format!("rows     {compared} of {} rerun (seed {seed}): {outcome}\n", verdict.rows);
-    if verdict.left_out > 0 {
-        text += &format!("         {} of the sample exceeded the time limit and were skipped\n", verdict.left_out);
+    text += &format!("rows     {compared} of {} rerun (seed {seed}): {outcome}\n", report.rows);
+    if report.left_out > 0 {
+        text += &format!("         {} of the sample exceeded the time limit and were skipped\n", report.left_out);
     }
-    for Difference { run_id, line, column, found, expected } in verdict.differing.iter().take(TOLD) {
-        text += &format!("\nline {line}, column {column}: expected `{expected}`, found `{found}`\n");
-        text += &format!("  {}\n", replay(run_id, &origin.folder));
+    for row in report.differing.iter().take(MAX_LISTED) {
+        let Difference { line, column, found, expected, .. } = &row.difference;
+        text += &format!("\nline {line}, column {column}: expected `{expected}`, found `{found}`\n  {}\n", row.replay);
     }
-    if verdict.differing.len() > TOLD {
-        text += &format!("\nand {} more\n", verdict.differing.len() - TOLD);
+    if report.differing.len() > MAX_LISTED {
+        text += &format!("\nand {} more\n", report.differing.len() - MAX_LISTED);
     }
     text
 }

@@ -1,24 +1,52 @@
 //! The result of each command as a typed report, for programs that want what `folkmoot` prints without running it.
 //!
 //! A report serialises to the command's `--json` output. This module parses no arguments and prints nothing; [`crate::cli`] does both.
+//!
+//! | command | result |
+//! |---|---|
+//! | `brief` | see [`brief`] |
+//! | `check` | [`check::CheckReport`]; with `--dead`, [`check::InertParametersReport`] |
+//! | `compare` | [`CompareReport`] |
+//! | `discover` | [`DiscoveryReport`] |
+//! | `explain` | [`explain::ExplainReport`]; for two scenarios, [`explain::RuleDiffReport`] |
+//! | `metrics` | lists the registry [`crate::metrics::all`], or a scenario's [`crate::metrics::Columns`] |
+//! | `plot` | [`PlotReport`] |
+//! | `power` | [`power::PowerReport`]; for weights and a quota, [`power::sheet::Sheet`] |
+//! | `replay` | [`replay::ReplayReport`] |
+//! | `rules` | lists and searches the registry [`crate::scenario::CATALOGUE`] |
+//! | `run` | [`RunReport`] |
+//! | `sensitivity` | [`SensitivityReport`] for a sweep; [`TornadoReport`] for a scenario; with `--rules`, [`RuleChangeReport`] |
+//! | `stress` | [`stress::StressReport`] |
+//! | `summarize` | [`SummaryReport`] |
+//! | `sweep` | [`SweepReport`]; with `--dry-run`, [`DryRunReport`] |
+//! | `trace` | a stream, not a report: [`crate::story::Teller`] gives each tick's events as sentences or JSON objects |
+//! | `validate` | [`validate::ValidateReport`] |
+//! | `verify` | [`verify::VerifyReport`] |
 
 pub mod brief;
+pub mod check;
 pub(crate) mod command_line;
 mod compare;
 pub(crate) mod discovery;
 pub(crate) mod evidence;
+pub mod explain;
 pub(crate) mod json;
 pub(crate) mod number_format;
 mod plot;
+pub mod power;
+pub mod replay;
 pub(crate) mod rule_changes;
 mod run;
 pub(crate) mod selection;
 pub(crate) mod sensitivity;
 pub(crate) mod stage_highlights;
+pub mod stress;
 pub(crate) mod summary;
 mod sweep;
 pub(crate) mod tornado;
+pub mod validate;
 mod variant;
+pub mod verify;
 
 pub use compare::{CompareReport, compared_metrics};
 pub use discovery::DiscoveryReport;

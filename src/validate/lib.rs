@@ -61,12 +61,13 @@ pub use simulation::{Observation, Plan};
 use input::Input;
 use kind::Kind;
 use rayon::iter::{IntoParallelIterator, ParallelIterator};
+use serde::Serialize;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use thiserror::Error;
 
 /// What in a file of vectors makes no sense.
-#[derive(Clone, Debug, PartialEq, Eq, Error)]
+#[derive(Clone, Debug, PartialEq, Eq, Error, Serialize)]
 #[error("{place}: expected {expected}, found {found}; {hint}")]
 pub struct VectorError {
     /// Where: the number and the id of the vector, and the path in it.
@@ -80,7 +81,7 @@ pub struct VectorError {
 }
 
 /// One output that is not as expected.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct Mismatch {
     /// The vector's id.
     pub id: String,

@@ -2,36 +2,27 @@
 
 use super::text::{hanging, title};
 use crate::cli::Output;
+use crate::report::explain::RuleDiffReport;
 use crate::scenario::Scenario;
-use crate::story::constitution::{PowerShift, Redline, Shift, redlines, shifts};
+use crate::story::constitution::{PowerShift, Redline, Shift};
 use crate::story::words::{decisions, list};
 use folkmoot_base::format;
-use serde::Serialize;
 
 const POWER: &str =
     "Power is a group's share of the voting power across all stages (the Shapley-Shubik index), if everybody takes part.";
 const SCOPE: &str =
     "Only the rules are compared here, not how people behave or what an adversary does; `folkmoot compare` runs both.";
 
-#[derive(Serialize)]
-struct Synopsis<'s> {
-    before: &'s str,
-    after: &'s str,
-    changes: Vec<Redline>,
-    shifts: Vec<Shift>,
-}
-
-/// From the first rule set to the second.
+/// Describes the changes from the first rule set to the second.
 pub fn output(scenarios: [&Scenario; 2], json: bool) -> Output<'static> {
-    let [before, after] = scenarios.map(|scenario| scenario.name.as_str());
-    let synopsis = Synopsis { before, after, changes: redlines(scenarios), shifts: shifts(scenarios) };
+    let report = RuleDiffReport::new(scenarios);
     let [old, new] = scenarios.map(title);
     let heading = if old == new { format!("Changes to \"{old}\"") } else { format!("From \"{old}\" to \"{new}\"") };
-    let text = hanging("", &heading) + &in_words(&synopsis);
-    Output::of(json, || text.clone(), || &synopsis).file("changes.txt", text.into_bytes())
+    let text = hanging("", &heading) + &render(&report);
+    Output::of(json, || text.clone(), || &report).file("changes.txt", text.into_bytes())
 }
 
-fn in_words(Synopsis { changes, shifts, .. }: &Synopsis) -> String {
+fn render(RuleDiffReport { changes, shifts, .. }: &RuleDiffReport) -> String {
     let mut text = hanging("", SCOPE);
     text.extend(shifts.iter().map(consequences));
     if shifts.iter().any(|shift| shift.power.is_some()) {
@@ -62,20 +53,20 @@ fn consequences(shift: &Shift) -> String {
     let mut text = format!("\n{}", hanging("", &format!("Consequences: {kind}, {}", shift.costs)));
     let pairs = [shift.time.each_ref().map(|time| time.sentences.text()), shift.control.clone()];
     for (side, mark) in ["  Before: ", "  Now:    "].into_iter().enumerate() {
-        let said: Vec<&str> = pairs.iter().filter(|[old, new]| old != new).map(|pair| pair[side].as_str()).collect();
-        text += &hanging(mark, said.join(" ").trim());
+        let changed: Vec<&str> = pairs.iter().filter(|[old, new]| old != new).map(|pair| pair[side].as_str()).collect();
+        text += &hanging(mark, changed.join(" ").trim());
     }
     let Some(groups) = &shift.power else { return text };
-    let course = |group: &PowerShift| {
+    let change = |group: &PowerShift| {
         let [old, new] = group.share.map(|share| format::trimmed((1000.0 * share).round() / 10.0, 1));
         let mark = if group.share[1] > group.share[0] { "  Gains:  " } else { "  Loses:  " };
         let [from, to] = group.is_exact.map(|is_exact| if is_exact { "" } else { "about " });
         (mark, if old == new { "by less than 0.1 %".to_owned() } else { format!("from {from}{old} % to {to}{new} %") })
     };
-    for alike in groups.chunk_by(|one, other| course(one) == course(other)) {
-        let names: Vec<String> = alike.iter().map(|group| group.group.clone()).collect();
-        let ((mark, course), each) = (course(&alike[0]), if alike.len() > 1 { "each " } else { "" });
-        text += &hanging(mark, &format!("{}, {each}{course} of the power", list(&names)));
+    for tied in groups.chunk_by(|one, other| change(one) == change(other)) {
+        let names: Vec<String> = tied.iter().map(|group| group.group.clone()).collect();
+        let ((mark, change), each) = (change(&tied[0]), if tied.len() > 1 { "each " } else { "" });
+        text += &hanging(mark, &format!("{}, {each}{change} of the power", list(&names)));
     }
     text + if groups.is_empty() { "  No group's share of the power changes measurably.\n" } else { "" }
 }

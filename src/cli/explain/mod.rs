@@ -1,17 +1,17 @@
 //! `folkmoot explain`: describes a rule set, or the differences between two, in plain English. Nothing is run.
 
-mod annex;
 mod changes;
 mod defaults;
 mod text;
 
+use super::command_line::Line;
 use super::scenario::{Edit, edit, load};
 use super::{Failure, Output};
+use crate::export::{Chart, Picture};
 use crate::folder::MANIFEST;
+use crate::report::explain::ExplainReport;
 use crate::scenario::Scenario;
-use crate::story::constitution::{Chapter, Prospect, chapters, prospects};
-use annex::{Annex, AnnexArgs};
-use serde::Serialize;
+use crate::story::constitution::mermaid;
 use std::path::PathBuf;
 use std::process::ExitCode;
 
@@ -50,45 +50,74 @@ pub struct Args {
     pub json: bool,
 }
 
-/// One rule set, read back.
-#[derive(Serialize)]
-struct Explanation<'s> {
-    name: &'s str,
-    chapters: Vec<Chapter>,
-    prospects: Vec<Prospect>,
-    annex: &'s Annex,
+/// Which supplement is printed instead of the rules.
+#[derive(clap::Args)]
+#[group(multiple = false, conflicts_with_all = ["json", "markdown"])]
+struct AnnexArgs {
+    /// Print a diagram of the routes in Mermaid format; `--out` draws it as SVG and PNG
+    #[arg(long)]
+    mermaid: bool,
+    /// Print every default that the scenario relies on, with its meaning and evidence
+    #[arg(long)]
+    defaults: bool,
+    /// Print a Markdown description of the configured model, following the ODD protocol
+    #[arg(long)]
+    odd: bool,
 }
 
-/// Does what the arguments say.
+/// Describes the rule set, or the changes between two.
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     if let Some(folder) = args.out.as_ref().filter(|folder| folder.join(MANIFEST).exists()) {
         let found = format!("the results in `{}`", folder.display());
         return Err(Failure::wrong("--out", &found, "a folder without simulation results", "name another folder"));
     }
-    if let Some(option) = args.markdown.then_some("--markdown").or(args.annex.option()).filter(|_| args.other.is_some()) {
+    let AnnexArgs { mermaid, defaults, odd } = args.annex;
+    let formats = [("--markdown", args.markdown), ("--mermaid", mermaid), ("--defaults", defaults), ("--odd", odd)];
+    if let Some(option) = formats.into_iter().find_map(|(option, is_given)| (is_given && args.other.is_some()).then_some(option))
+    {
         let hint =
             format!("`{option}` describes one rule set: give one file, or omit the option to see what changes between the two");
         return Err(Failure::wrong(option, "two", "one scenario", &hint));
     }
-    let path = args.other.as_ref().unwrap_or(&args.scenario);
-    let scenario = load(path, &args.sets)?;
-    let annex = Annex::of(&scenario, path, &args.sets)?;
-    let output = match args.other {
-        Some(_) => changes::output([&load(&args.scenario, &[])?, &scenario], args.json),
-        None => of_one(args, &scenario, &annex),
-    };
-    match &args.out {
+    let scenario = load(args.other.as_ref().unwrap_or(&args.scenario), &args.sets)?;
+    let finish = |output: Output| match &args.out {
         Some(folder) => output.deliver(folder, folder),
         None => output.print(),
+    };
+    if args.other.is_some() {
+        return finish(changes::output([&load(&args.scenario, &[])?, &scenario], args.json));
     }
+    let report = ExplainReport::new(&scenario, &args.scenario, &args.sets)?;
+    let diagram = Picture {
+        title: text::title(&scenario),
+        question: "Which route does a proposal take?".to_owned(),
+        note: "Steps are numbered as in the text of the rules, which has them in full.".to_owned(),
+        command: &Line::of("explain").words([args.scenario.display()]).sets(&args.sets).0,
+        drawn: Chart::Routes(&report.annex.routes),
+    };
+    finish(documents(args, &scenario, &report).picture("routes", diagram))
 }
 
-fn of_one<'s>(args: &Args, scenario: &'s Scenario, annex: &'s Annex) -> Output<'s> {
-    let explanation = Explanation { name: &scenario.name, chapters: chapters(scenario), prospects: prospects(scenario), annex };
-    let (plain, articles) = (text::plain(scenario, &explanation), text::markdown(scenario, &explanation.chapters));
-    let (plain, articles) = (plain + &annex.plain(), articles + &annex.markdown());
-    let output = Output::of(args.json, || if args.markdown { articles.clone() } else { plain.clone() }, || &explanation)
-        .file("explanation.txt", plain.into_bytes())
-        .file("constitution.md", articles.into_bytes());
-    annex.join(output, &args.annex, scenario, &explanation.chapters)
+/// Renders every format as a file, and selects the one to print.
+fn documents<'a>(args: &Args, scenario: &Scenario, report: &ExplainReport) -> Output<'a> {
+    let (values, routes) = (&report.annex.values, mermaid(&report.annex.routes));
+    let (plain, articles) =
+        (text::plain(scenario, report) + &defaults::summary(values), text::markdown(scenario, &report.chapters));
+    let note = "The diagram is an aid to reading; only the articles are binding.";
+    let constitution = format!("{articles}\n## Annex. The route of a proposal\n\n{note}\n\n```mermaid\n{routes}```\n");
+    let nested = articles.replace("\n## ", "\n#### ");
+    let nested = nested.split_once("\n\n").map_or("", |(_title, articles)| articles);
+    let mut output = Output::of(args.json, || plain.clone(), || report).file("explanation.txt", plain.into_bytes());
+    for (is_selected, name, text) in [
+        (args.markdown, "constitution.md", constitution),
+        (args.annex.mermaid, "routes.mmd", routes),
+        (args.annex.defaults, "defaults.txt", defaults::in_full(values)),
+        (args.annex.odd, "odd.md", crate::odd::describe(scenario, values, nested)),
+    ] {
+        if is_selected {
+            output.text.clone_from(&text);
+        }
+        output = output.file(name, text.into_bytes());
+    }
+    output
 }

@@ -1,7 +1,7 @@
 //! Renders a rule set as terminal text or Markdown.
 
-use super::Explanation;
 use crate::cli::trace_text::wrapped_after;
+use crate::report::explain::ExplainReport;
 use crate::scenario::Scenario;
 use crate::story::constitution::Chapter;
 use crate::text::{capital, visible, width};
@@ -11,16 +11,16 @@ const PREMISE: &str =
     "\"Power\" assumes that everybody takes part. If some are absent, fewer may be able to pass or block a proposal.";
 
 /// Every chapter, and after each kind of decision what follows from its rules.
-pub fn plain(scenario: &Scenario, explanation: &Explanation) -> String {
+pub fn plain(scenario: &Scenario, report: &ExplainReport) -> String {
     let mut text = hanging("", &title(scenario));
-    for chapter in &explanation.chapters {
+    for chapter in &report.chapters {
         text += &format!("\n{}", hanging("", &chapter.title));
         text += &hanging("  ", &chapter.preamble.text());
         for (number, clause) in (1..).zip(&chapter.clauses) {
             let mark = if chapter.kind.is_some() { format!("  {number}. ") } else { "  - ".to_owned() };
             text += &hanging(&mark, &clause.sentences.text());
         }
-        for prospect in explanation.prospects.iter().filter(|prospect| chapter.kind.as_ref() == Some(&prospect.kind)) {
+        for prospect in report.prospects.iter().filter(|prospect| chapter.kind.as_ref() == Some(&prospect.kind)) {
             text += &format!("\n{}", hanging("  ", &capital(&prospect.costs)));
             text += &hanging("    Time:  ", &prospect.time.sentences.text());
             text += &hanging("    Power: ", &prospect.control);
@@ -29,7 +29,7 @@ pub fn plain(scenario: &Scenario, explanation: &Explanation) -> String {
     text + "\n" + &hanging("", PREMISE)
 }
 
-/// The law alone, in numbered articles. A paragraph is one line, for whatever sets it.
+/// Renders the rules as numbered articles, one line per paragraph.
 pub fn markdown(scenario: &Scenario, chapters: &[Chapter]) -> String {
     let mut text = format!("# Decision rules: {}\n", literal(&title(scenario)));
     for (number, chapter) in (1..).zip(chapters) {

@@ -1,8 +1,8 @@
 //! Reads seats and votes for `power` from the command line or a table.
 
-use super::quota::{self, Lot};
+use super::quota::{self, VoteUnit};
 use super::sheet::{Sheet, Unit};
-use crate::cli::{Failure, messages};
+use crate::cli::{Failure, scenario::warn};
 use crate::dice::Key;
 use crate::power::{Acts, BigUint, Body, Form, Game};
 use crate::scenario::{
@@ -14,17 +14,16 @@ use std::path::Path;
 /// A seat: its name and its votes.
 pub type Seat = (String, u64);
 
-const WHOLE: &str = "a whole number of votes";
-const UNIT: &str = "scale all weights to whole numbers: in thousandths, 2.5 votes are 2500";
+const SCALE_HINT: &str = "scale all weights to whole numbers: in thousandths, 2.5 votes are 2500";
 
-const DIGITS: &str = "use digits only, such as `5`";
-const APART: &str = "put commas between the seats: `--weights Acme=5,Beta=4`";
+const DIGITS_HINT: &str = "use digits only, such as `5`";
+const COMMAS_HINT: &str = "put commas between the seats: `--weights Acme=5,Beta=4`";
 
 /// `5,4,3` or `Acme=5,Beta=4`, and names apart if given.
 ///
 /// # Errors
 /// What is no number of votes, a name given twice, names that do not match.
-pub fn listed(weights: &str, names: Option<&str>) -> Result<Vec<Seat>, Failure> {
+pub fn parse_weights(weights: &str, names: Option<&str>) -> Result<Vec<Seat>, Failure> {
     let parts: Vec<&str> = weights.split(',').map(str::trim).collect();
     if parts == [""] {
         return Err(Failure::wrong("--weights", "nothing", "at least one seat", "write the votes as `--weights 5,4,3`"));
@@ -35,10 +34,10 @@ pub fn listed(weights: &str, names: Option<&str>) -> Result<Vec<Seat>, Failure> 
         let (name, votes) = part.rsplit_once('=').map_or((None, *part), |(name, votes)| (Some(name.trim()), votes.trim()));
         let place = format!("--weights, seat {}", idx + 1);
         if name.is_some_and(|name| name.contains('=')) {
-            return Err(Failure::wrong(&place, &format!("`{part}`"), "one seat between two commas", APART));
+            return Err(Failure::wrong(&place, &format!("`{part}`"), "one seat between two commas", COMMAS_HINT));
         }
         let name = name.map_or_else(|| format!("seat {}", idx + 1), str::to_owned);
-        seats.push((name, number(votes, &place)?));
+        seats.push((name, parse_votes(votes, &place)?));
     }
     if let Some(names) = names {
         rename(&mut seats, names, weights.contains('='))?;
@@ -64,9 +63,8 @@ fn check_commas(weights: &str) -> Result<(), Failure> {
             return Ok(());
         };
         let warning = Problem::of_file("--weights", format!("`{head},{tail}` is read as two seats"));
-        return report(vec![
-            warning.hint(format!("write `{head}{tail}` for one seat, or put a space after every comma")).warning(),
-        ]);
+        warn(&[warning.hint(format!("write `{head}{tail}` for one seat, or put a space after every comma")).warning()]);
+        return Ok(());
     };
     let (head, tail) = (head.trim(), tail.trim());
     let hint = format!("write `{head}{tail}` for one seat; for two, put a space after every comma");
@@ -81,19 +79,15 @@ fn rename(seats: &mut [Seat], names: &str, named: bool) -> Result<(), Failure> {
     }
     if names.len() != seats.len() || names.contains(&"") {
         let (found, expected) = (format!("{} names", names.len()), format!("a name for each of {} seats", seats.len()));
-        return Err(Failure::wrong(
-            "--names",
-            &found,
-            &expected,
-            "list the names in the order of `--weights`; none may be empty",
-        ));
+        let hint = "list the names in the order of `--weights`; none may be empty";
+        return Err(Failure::wrong("--names", &found, &expected, hint));
     }
     seats.iter_mut().zip(names).for_each(|(seat, name)| seat.0 = name.to_owned());
     Ok(())
 }
 
 /// Seats, and the size of their unit of weight.
-pub type Roll = (Vec<Seat>, Lot);
+pub type Electorate = (Vec<Seat>, VoteUnit);
 
 /// Columns of a table that can hold the votes, in order of preference.
 const VOTES: [&str; 3] = ["weight", "tokens", "pledge"];
@@ -111,7 +105,7 @@ pub fn column(text: &str) -> Result<(String, String), String> {
 ///
 /// # Errors
 /// When the file cannot be read, has no column of votes, or has a faulty row.
-pub fn tabled(file: &Path, columns: &[(String, String)]) -> Result<Roll, Failure> {
+pub fn read_table(file: &Path, columns: &[(String, String)]) -> Result<Electorate, Failure> {
     let place = file.display().to_string();
     let columns: Vec<(&str, &str)> = columns.iter().map(|(known, heading)| (known.as_str(), heading.as_str())).collect();
     let chosen = Chosen { columns: &columns, example: "--columns tokens=Balance" };
@@ -121,18 +115,14 @@ pub fn tabled(file: &Path, columns: &[(String, String)]) -> Result<Roll, Failure
         report(register.problems())?;
         let headings: Vec<&str> = (0..register.columns().len()).map(|at| register.heading(at)).collect();
         let hint = format!("choose one with `--columns tokens={}`", register.meant_as("tokens").unwrap_or("COLUMN"));
-        return Err(Failure::wrong(
-            &place,
-            &format!("the columns `{}`", headings.join(",")),
-            "a column `tokens` or `weight`",
-            &hint,
-        ));
+        let found = format!("the columns `{}`", headings.join(","));
+        return Err(Failure::wrong(&place, &found, "a column `tokens` or `weight`", &hint));
     };
     register.check_holders(&[weight]);
     let mut seats: Vec<(String, TokenAmount)> = Vec::new();
     for row in 0..register.n_rows() {
         let name = Some(register.member_name(row)).filter(|name| !name.is_empty()).unwrap_or_else(|| format!("seat {}", row + 1));
-        let hint = Some(way_out(register.text(row, weight))).filter(|hint| *hint != UNIT).unwrap_or(DIGITS);
+        let hint = Some(votes_hint(register.text(row, weight))).filter(|hint| *hint != SCALE_HINT).unwrap_or(DIGITS_HINT);
         match register.number((row, weight), TokenAmount::EXPECTED, hint).map(|votes| TokenAmount::parse(&votes)) {
             Some(Some(votes)) => seats.push((name, votes)),
             Some(None) => register.fault((row, weight), TokenAmount::EXPECTED, hint),
@@ -153,7 +143,7 @@ pub fn tabled(file: &Path, columns: &[(String, String)]) -> Result<Roll, Failure
         return Err(Failure::wrong(&place, "no rows below the header", "at least one seat", "write one seat per line: `Acme,5`"));
     }
     let places = seats.iter().map(|(_, votes)| votes.places()).max().unwrap_or(0);
-    Ok(in_lots(seats.into_iter().map(|(name, votes)| (name, votes.in_parts(places))).collect(), places, &place))
+    Ok(scale_to_fit(seats.into_iter().map(|(name, votes)| (name, votes.in_parts(places))).collect(), places, &place))
 }
 
 /// Fails with the errors if there are any, and otherwise prints the warnings and notes.
@@ -163,55 +153,56 @@ fn report(problems: Vec<Problem>) -> Result<(), Failure> {
     if !errors.is_empty() {
         return Err(Problems(errors).into());
     }
-    others.iter().for_each(|problem| messages::say_rendered(problem.render(messages::colour()).trim_end()));
+    warn(&others);
     Ok(())
 }
 
-/// Votes as numbers that fit: whole lots of what all seats have in common where single votes do not, rounded if need be.
-fn in_lots(seats: Vec<(String, BigUint)>, places: u32, place: &str) -> Roll {
+/// Makes the votes fit in 64 bits: divides them by their greatest common divisor if necessary, and rounds if that is not enough.
+fn scale_to_fit(seats: Vec<(String, BigUint)>, places: u32, place: &str) -> Electorate {
     let votes = || seats.iter().map(|(_, votes)| votes);
     let most = votes().max().cloned().unwrap_or_default();
-    let fits = |lot: &BigUint| *lot != BigUint::ZERO && u64::try_from(&most / lot).is_ok();
+    let fits = |unit: &BigUint| *unit != BigUint::ZERO && u64::try_from(&most / unit).is_ok();
     let exact = || Some(common_measure(votes())).filter(fits);
-    let lot = Some(BigUint::from(1_u8)).filter(fits).or_else(exact).unwrap_or_else(|| {
+    let unit = Some(BigUint::from(1_u8)).filter(fits).or_else(exact).unwrap_or_else(|| {
         let zeros = u32::try_from((&most / u64::MAX).to_string().len()).unwrap_or(u32::MAX);
         let message =
             format!("the weights have too many digits for exact arithmetic: votes are {}", rounded_down(zeros, places, votes()));
-        let warning = Problem::of_file(place, message).hint("accept this, or round the votes in the table yourself").warning();
-        messages::say_rendered(warning.render(messages::colour()).trim_end());
+        warn(&[Problem::of_file(place, message).hint("accept this, or round the votes in the table yourself").warning()]);
         BigUint::from(10_u8).pow(zeros)
     });
-    let lots = |votes: BigUint| u64::try_from(votes / &lot).expect("the lot is so large that the most votes fit");
-    (seats.into_iter().map(|(name, votes)| (name, lots(votes))).collect(), Lot { parts: lot, places })
+    let in_units = |votes: BigUint| u64::try_from(votes / &unit).expect("the unit is large enough for the heaviest seat");
+    (seats.into_iter().map(|(name, votes)| (name, in_units(votes))).collect(), VoteUnit { parts: unit, places })
 }
 
-fn number(text: &str, place: &str) -> Result<u64, Failure> {
+fn parse_votes(text: &str, place: &str) -> Result<u64, Failure> {
     let digits = !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
     let number = digits.then(|| text.parse().ok()).flatten();
     let several = text.contains([';', ' ', '\t', '|', '/']);
-    let hint = if several { APART } else { way_out(text) };
-    number.ok_or_else(|| Failure::wrong(place, &format!("`{text}`"), &format!("{WHOLE} from 0 to {}", u64::MAX), hint))
+    let hint = if several { COMMAS_HINT } else { votes_hint(text) };
+    number.ok_or_else(|| {
+        Failure::wrong(place, &format!("`{text}`"), &format!("a whole number of votes from 0 to {}", u64::MAX), hint)
+    })
 }
 
-/// What to write instead of something that is no whole number of votes.
-fn way_out(text: &str) -> &'static str {
+/// Suggests a fix for text that is not a whole number of votes.
+fn votes_hint(text: &str) -> &'static str {
     match text {
         "" => "write `0` for a seat without votes, or leave the seat out",
         _ if has_two_meanings(text) => "leave out the thousands separator; for fractions, count in thousandths",
         _ if text.starts_with(['-', '−']) && text.contains(|c: char| c.is_ascii_digit()) => {
             "votes cannot be negative: write `0`, or leave the seat out"
         }
-        _ if text.contains(['.', ',']) && !text.contains(char::is_alphabetic) => UNIT,
+        _ if text.contains(['.', ',']) && !text.contains(char::is_alphabetic) => SCALE_HINT,
         _ if text.bytes().all(|byte| byte.is_ascii_digit()) => "put larger numbers in a table: `--file shares.csv`",
-        _ => DIGITS,
+        _ => DIGITS_HINT,
     }
 }
 
-/// The power of seats under a quota. A unit of weight is a lot of so many votes.
+/// Computes the power of the seats under a quota.
 ///
 /// # Errors
 /// A quota that is missing or makes no game.
-pub fn sheet((seats, lot): Roll, quota: Option<&str>, seed: u64) -> Result<Sheet, Failure> {
+pub fn sheet((seats, unit): Electorate, quota: Option<&str>, seed: u64) -> Result<Sheet, Failure> {
     let (names, weights): (Vec<String>, Vec<u64>) = seats.into_iter().unzip();
     let total = weights.iter().copied().map(u128::from).sum();
     if total == 0 {
@@ -222,8 +213,8 @@ pub fn sheet((seats, lot): Roll, quota: Option<&str>, seed: u64) -> Result<Sheet
         let hint = "add `--quota '> 50%'` for a simple majority";
         return Err(Failure::wrong("the command line", "no `--quota`", "the number of votes needed to win", hint));
     };
-    let (least, votes) = quota::least(quota, total, &lot)?;
+    let (least, votes) = quota::parse(quota, total, &unit)?;
     let game = Game::weighted(&weights, least).expect("a quota from 1 to the total makes a game");
     let body = Body { form: Form::Weights(game), acts: Acts::Carry, drawn_from: None };
-    Ok(Sheet::of(names, weights, Unit::Lots { votes: lot.parts, quota: votes, places: lot.places }, body, (seed, Key::NONE)))
+    Ok(Sheet::of(names, weights, Unit::Lots { votes: unit.parts, quota: votes, places: unit.places }, body, (seed, Key::NONE)))
 }

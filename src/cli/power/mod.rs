@@ -2,18 +2,16 @@
 
 mod export;
 mod input;
-mod json;
 mod quota;
-mod route_power;
-mod route_text;
-pub mod sheet;
-pub mod stages;
+mod scenario_text;
 mod text;
+
+pub use crate::report::power::{sheet, stages};
 
 use super::command_line::Line;
 use super::scenario::{self, Edit};
 use super::{Failure, Output, messages};
-use crate::power::BigUint;
+use crate::report::power::PowerReport;
 use std::path::PathBuf;
 use std::process::ExitCode;
 
@@ -97,59 +95,50 @@ pub struct Args {
     pub json: bool,
 }
 
-/// The seed where there is no scenario to say one.
-const SEED: u64 = 1;
+/// The default seed when no scenario is given.
+const DEFAULT_SEED: u64 = 1;
 
-/// Says who holds power.
+/// Computes and prints voting power.
 ///
 /// # Errors
-/// What is wrong with the request, or with the place for the results.
+/// If the arguments or the input are invalid, or the results cannot be written.
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     match &args.scenario {
-        Some(path) => of_scenario(args, path),
-        None => of_weights(args),
+        Some(path) => run_scenario(args, path),
+        None => run_weights(args),
     }
 }
 
-fn of_weights(args: &Args) -> Result<ExitCode, Failure> {
+fn run_weights(args: &Args) -> Result<ExitCode, Failure> {
     let given = match (&args.weights, &args.file) {
         (Some(weights), _) => {
-            (input::listed(weights, args.names.as_deref())?, quota::Lot { parts: BigUint::from(1_u8), places: 0 })
+            (input::parse_weights(weights, args.names.as_deref())?, quota::VoteUnit { parts: 1_u8.into(), places: 0 })
         }
-        (None, Some(file)) => input::tabled(file, &args.columns)?,
+        (None, Some(file)) => input::read_table(file, &args.columns)?,
         (None, None) => {
             let hint = "`folkmoot power --weights 5,4,3 --quota 8`, or `folkmoot power partnership.toml`";
             return Err(Failure::wrong("the command line", "neither", "`--weights`, `--file` or a scenario", hint));
         }
     };
-    let sheet = input::sheet(given, args.quota.as_deref(), args.seed.unwrap_or(SEED))?;
-    let command = command(args);
-    args.out.iter().try_for_each(|path| export::refuse(path, args.force))?;
-    Output::of(args.json, || text::of_sheet(&sheet, &[], &str::to_owned), || json::of_sheet(&sheet)).print()?;
+    let sheet = input::sheet(given, args.quota.as_deref(), args.seed.unwrap_or(DEFAULT_SEED))?;
+    args.out.iter().try_for_each(|path| export::check_plot_path(path, args.force))?;
+    Output::of(args.json, || text::render_sheet(&sheet, &[], &str::to_owned), || &sheet).print()?;
     if let Some(path) = &args.out {
-        export::one_picture(&sheet, path, &command)?;
+        export::write_plot(&sheet, path, &command(args))?;
         messages::say(&format!("plot: {}", path.display()));
     }
     Ok(ExitCode::SUCCESS)
 }
 
-fn of_scenario(args: &Args, path: &std::path::Path) -> Result<ExitCode, Failure> {
+fn run_scenario(args: &Args, path: &std::path::Path) -> Result<ExitCode, Failure> {
     let scenario = scenario::load(path, &scenario::with_seed(&args.sets, args.seed))?;
-    let (whole, stages) = (route_power::of(&scenario), stages::of(&scenario));
-    let command = command(args);
-    let output = Output::of(
-        args.json,
-        || {
-            route_text::finding(&scenario, &whole).unwrap_or_default()
-                + &text::of_scenario(&scenario, &route_text::words(&scenario, &whole), &stages)
-        },
-        || json::of_scenario(&scenario, &whole, &stages),
-    );
+    let report = PowerReport::new(&scenario);
+    let output = Output::of(args.json, || scenario_text::render_report(&scenario, &report), || &report);
     let Some(folder) = &args.out else { return output.print() };
-    export::attach(output, (&whole, &stages), folder, args.force, &command)?.deliver(folder, folder)
+    export::attach(output, &report, folder, args.force, &command(args))?.deliver(folder, folder)
 }
 
-/// The command that says the same, without where it writes.
+/// Returns the command that reproduces the result, without `--out`.
 fn command(args: &Args) -> String {
     let name = |path: &PathBuf| path.file_name().unwrap_or_default().to_string_lossy().into_owned();
     let line = Line::of("power").words(args.scenario.as_ref().map(name)).sets(&args.sets);

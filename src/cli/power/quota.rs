@@ -6,21 +6,21 @@ use crate::power::BigUint;
 use crate::scenario::{TokenAmount, has_two_meanings, ratio_of};
 
 /// A unit of weight, as a decimal number of votes.
-pub struct Lot {
+pub struct VoteUnit {
     /// Parts of a vote in a unit.
     pub parts: BigUint,
     /// A vote has ten to the power of this many parts.
     pub places: u32,
 }
 
-/// The least that wins: `8`, `60%`, `2/3`, and with `>` in front the next above. As weight, and in parts of a vote.
+/// Parses `8`, `60%` or `2/3`, with an optional `>`, and returns the least winning amount in units of weight and in parts of a vote.
 ///
-/// * `total`: in units of weight; each is a lot of so many votes.
+/// * `total`: the weight of all seats, in units of weight.
 ///
 /// # Errors
-/// What makes no quota: nothing that is one, nothing at all, or more than there is.
-pub fn least(text: &str, total: u128, lot: &Lot) -> Result<(u128, BigUint), Failure> {
-    let votes = &lot.parts * total;
+/// If the text is not a quota, or the quota is 0 or above the total.
+pub fn parse(text: &str, total: u128, unit: &VoteUnit) -> Result<(u128, BigUint), Failure> {
+    let votes = &unit.parts * total;
     let (strict, amount) = match text.trim().strip_prefix('>') {
         Some(rest) if rest.starts_with('=') => (false, &rest[1..]),
         Some(rest) => (true, rest),
@@ -38,21 +38,21 @@ pub fn least(text: &str, total: u128, lot: &Lot) -> Result<(u128, BigUint), Fail
         }
         false => {
             // Where seats hold whole votes, or thousands of them, `0.5` is a share without its sign.
-            let is_below_one = |parts: &BigUint| *parts < BigUint::from(10_u8).pow(lot.places);
+            let is_below_one = |parts: &BigUint| *parts < BigUint::from(10_u8).pow(unit.places);
             let is_fraction = |quota: &TokenAmount| {
-                lot.places > 0 && (!amount.starts_with('0') || is_below_one(&(&votes / 2_u8)) || quota.is_whole())
+                unit.places > 0 && (!amount.starts_with('0') || is_below_one(&(&votes / 2_u8)) || quota.is_whole())
             };
             let quota = TokenAmount::parse(amount)
                 .filter(|quota| !amount.contains('.') || is_fraction(quota) && !has_two_meanings(amount));
             let quota = quota.ok_or_else(|| wrong("whole votes or a share of them", examples))?;
-            quota.in_parts(lot.places) + u8::from(strict || quota.places() > lot.places)
+            quota.in_parts(unit.places) + u8::from(strict || quota.places() > unit.places)
         }
     };
-    match u128::try_from((&least + &lot.parts - 1_u8) / &lot.parts) {
+    match u128::try_from((&least + &unit.parts - 1_u8) / &unit.parts) {
         Ok(0) => Err(wrong("a quota of at least 1", "with a quota of 0 every coalition wins, so no seat has power")),
         Ok(weight) if weight <= total => Ok((weight, least)),
         _ => Err(wrong(
-            &format!("at most the total of {} votes", decimal(votes, lot.places)),
+            &format!("at most the total of {} votes", decimal(votes, unit.places)),
             "a share such as `'> 50%'` works with any total",
         )),
     }

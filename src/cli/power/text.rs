@@ -1,13 +1,12 @@
 //! Text output of `power`: a row per seat, a row per group, and figures for the whole body.
 
 use super::sheet::Sheet;
-use super::stages::AtRest;
 use crate::cli::number_format::{aligned, header};
 use crate::power::BigUint;
 use crate::scenario::Scenario;
 
 /// Most rows of a table; of more seats only the heaviest are shown.
-const ROWS: usize = 40;
+const MAX_ROWS: usize = 40;
 const HEAVIEST: usize = 20;
 
 /// Above the columns of a seat; the last eight are the indices.
@@ -24,84 +23,55 @@ pub fn label(scenario: &Scenario, name: &str) -> String {
     group.map_or_else(|| name.to_owned(), |group| scenario.called(group) + &name[group.len()..])
 }
 
-/// All of one body; `notes` are what its numbers leave out.
-pub fn of_sheet(sheet: &Sheet, notes: &[&str], label: Label) -> String {
+/// Renders one body; `notes` say what its indices leave out.
+pub fn render_sheet(sheet: &Sheet, notes: &[&str], label: Label) -> String {
     let notes: String = notes.iter().map(|note| format!("; {note}")).collect();
-    format!("{}{notes}\n\n{}{}\n{}", sheet.rule(), seats(sheet, label), groups(sheet, label), whole(sheet, label))
-}
-
-/// All stages of a scenario, after what is said of the whole way.
-pub fn of_scenario(scenario: &Scenario, whole: &str, stages: &[AtRest]) -> String {
-    let mut text = format!("{}\n{}\n", scenario.name, scenario.question);
-    text += &format!("Members and weights are taken from the start of replicate 0, seed {}.\n", scenario.seed);
-    text += whole;
-    text += "\nSTAGE BY STAGE\nEach stage on its own, assuming that every member votes for or against.\n";
-    for stage in stages {
-        let body = stage.body.as_ref().map_or_else(String::new, |body| format!(" by {}", scenario.called(body)));
-        text += &format!("\n{} / {}: {}{body}\n", scenario.called(&stage.kind), scenario.called(&stage.stage), stage.mechanism);
-        text += &match &stage.found {
-            Ok(sheet) => of_sheet(sheet, &stage.notes, &|name| label(scenario, name)),
-            Err(why) => format!("no power indices: {why}\n"),
-        };
-    }
-    text
+    format!("{}{notes}\n\n{}{}\n{}", sheet.rule(), seats(sheet, label), groups(sheet, label), body_figures(sheet, label))
 }
 
 fn seats(sheet: &Sheet, label: Label) -> String {
-    let mut lots = alike(sheet);
-    let all = lots.len();
-    if all > ROWS {
+    let mut runs = equal_seats(sheet);
+    let mut omitted = String::new();
+    if runs.len() > MAX_ROWS {
+        omitted = format!("and {} more rows, in order of weight; `--json` lists all\n", runs.len() - HEAVIEST);
         // The sort is stable: among equal weights the earlier seat stays first.
-        lots.sort_by_key(|lot| std::cmp::Reverse(sheet.weights[lot.start]));
-        lots.truncate(HEAVIEST);
+        runs.sort_by_key(|seats| std::cmp::Reverse(sheet.weights[seats.start]));
+        runs.truncate(HEAVIEST);
     }
-    let rows = lots.iter().map(|lot| row(sheet, lot, label));
-    let table = aligned(std::iter::once(header(HEADER)).chain(rows));
-    match all > ROWS {
-        true => format!("{table}and {} more rows, in order of weight; `--json` lists all\n", all - HEAVIEST),
-        false => table,
-    }
+    aligned(std::iter::once(header(HEADER)).chain(runs.iter().map(|seats| row(sheet, seats, label)))) + &omitted
 }
 
-/// Neighbours of one group with the same weight and the same power, as one row. Seats that stand alone have a row each, and so do
-/// people with a name of their own.
-fn alike(sheet: &Sheet) -> Vec<std::ops::Range<usize>> {
-    let face = |seat: usize| {
-        let power = &sheet.power;
-        (sheet.weights[seat], power.banzhaf.absolute[seat].value.to_bits(), power.shapley.index[seat].value.to_bits())
-    };
-    let is_numbered = |seat: usize| {
+/// Finds the runs of adjacent seats that share a row: numbered members of one group with equal weight and power.
+fn equal_seats(sheet: &Sheet) -> Vec<std::ops::Range<usize>> {
+    let (banzhaf, shapley) = (&sheet.power.banzhaf.absolute, &sheet.power.shapley.index);
+    let figures = |seat: usize| (sheet.weights[seat], banzhaf[seat].value.to_bits(), shapley[seat].value.to_bits());
+    let continues_group = |seat: usize| {
         let group = sheet.groups.iter().find(|group| group.seats.contains(&seat));
         let number = group.and_then(|group| sheet.names[seat].strip_prefix(group.name.as_str())?.strip_prefix(' '));
         number.is_some_and(|number| number.bytes().all(|byte| byte.is_ascii_digit()))
+            && sheet.groups.iter().all(|group| group.seats.start != seat)
     };
-    let mut lots: Vec<std::ops::Range<usize>> = Vec::new();
-    for seat in 0..sheet.names.len() {
-        let starts = !is_numbered(seat) || sheet.groups.iter().any(|group| group.seats.start == seat);
-        match lots.last_mut() {
-            Some(lot) if !starts && face(lot.start) == face(seat) => lot.end = seat + 1,
-            _ => lots.push(seat..seat + 1),
-        }
-    }
-    lots
+    let seats: Vec<usize> = (0..sheet.names.len()).collect();
+    let runs = seats.chunk_by(|&seat, &next| continues_group(next) && figures(seat) == figures(next));
+    runs.map(|run| run[0]..run[0] + run.len()).collect()
 }
 
-fn row(sheet: &Sheet, lot: &std::ops::Range<usize>, label: Label) -> Vec<String> {
-    let seat = lot.start;
-    let whole_group = sheet.groups.iter().find(|group| group.seats == *lot);
-    let name = match (lot.len(), whole_group) {
+fn row(sheet: &Sheet, seats: &std::ops::Range<usize>, label: Label) -> Vec<String> {
+    let seat = seats.start;
+    let whole_group = sheet.groups.iter().find(|group| group.seats == *seats);
+    let name = match (seats.len(), whole_group) {
         (1, _) => label(&sheet.names[seat]),
         (n, Some(group)) => format!("{}, each of {n}", label(&group.name)),
         (n, None) => format!("{} and {} more, each", label(&sheet.names[seat]), n - 1),
     };
     let counts = sheet.power.banzhaf.counts.as_ref();
     let swings = counts.map_or_else(|| "-".to_owned(), |counts| count(&counts.swings[seat]));
-    let indices = sheet.indices(seat).map(|index| known(index.map(|index| index.value)));
-    [name, sheet.votes(sheet.weights[seat].into()), known(sheet.share(seat)), swings].into_iter().chain(indices).collect()
+    let indices = sheet.indices(seat).map(|index| index_cell(index.map(|index| index.value)));
+    [name, sheet.votes(sheet.weights[seat].into()), index_cell(sheet.share(seat)), swings].into_iter().chain(indices).collect()
 }
 
 /// An index, if it is known.
-fn known(value: Option<f64>) -> String {
+fn index_cell(value: Option<f64>) -> String {
     value.map_or_else(|| "-".to_owned(), index)
 }
 
@@ -112,14 +82,14 @@ fn groups(sheet: &Sheet, label: Label) -> String {
     }
     let header = ["group", "seats", "share", "Banzhaf", "Shapley"].map(str::to_owned);
     let rows = sheet.groups.iter().map(|group| {
-        let [weight, banzhaf, shapley] = sheet.together(group).map(known);
+        let [weight, banzhaf, shapley] = sheet.together(group).map(index_cell);
         [label(&group.name), group.seats.len().to_string(), weight, banzhaf, shapley]
     });
     format!("\n{}", aligned(std::iter::once(header).chain(rows)))
 }
 
-/// What is true of the whole body.
-fn whole(sheet: &Sheet, label: Label) -> String {
+/// Lists the figures that describe the whole body.
+fn body_figures(sheet: &Sheet, label: Label) -> String {
     let power = &sheet.power;
     let few = |few: Option<usize>| few.map_or_else(|| "-".to_owned(), |few| few.to_string());
     let mut rows = vec![
@@ -131,14 +101,14 @@ fn whole(sheet: &Sheet, label: Label) -> String {
         let of_weight = [("Gini", held.gini), ("HHI", held.hhi), ("Theil", held.theil_t)];
         rows.extend(of_weight.map(|(name, value)| [name.to_owned(), index(value), "of weight".to_owned()]));
     }
-    let named = |seats: &[usize]| listed(seats.iter().map(|&seat| label(&sheet.names[seat])).collect());
+    let named = |seats: &[usize]| name_list(seats.iter().map(|&seat| label(&sheet.names[seat])).collect());
     let dummies = power.dummies.as_ref().map_or_else(|| "cannot be identified by sampling".to_owned(), |dummies| named(dummies));
     let lines = [("dummies", dummies), ("blockers", named(&power.blockers)), ("method", method(sheet))];
     let lines = lines.map(|(name, what)| format!("{name:14}  {what}\n"));
     aligned(rows.into_iter().map(|[name, value, what]| [format!("{name:14}"), value, what])) + &lines.concat()
 }
 
-fn listed<S: std::borrow::Borrow<str>>(names: Vec<S>) -> String {
+fn name_list<S: std::borrow::Borrow<str>>(names: Vec<S>) -> String {
     match names.len() {
         0 => "none".to_owned(),
         1..=HEAVIEST => names.join(", "),
@@ -200,9 +170,9 @@ mod tests {
 
     #[test]
     fn long_lists_of_names_end() {
-        assert_eq!(listed::<&str>(vec![]), "none");
-        assert_eq!(listed(vec!["a", "b"]), "a, b");
-        let many = listed(vec!["a"; 25]);
+        assert_eq!(name_list::<&str>(vec![]), "none");
+        assert_eq!(name_list(vec!["a", "b"]), "a, b");
+        let many = name_list(vec!["a"; 25]);
         assert!(many.ends_with("a and 5 more"), "{many}");
     }
 }

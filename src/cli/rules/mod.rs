@@ -47,7 +47,7 @@ const ALIASES: [(&str, &str); 10] = [
 
 /// A term, and where shipped scenarios use it.
 #[derive(Serialize)]
-struct Lemma {
+struct Entry {
     term: &'static Term,
     examples: Vec<KeyExample>,
     /// Present if the thing asked for cannot be modelled and this term is only the nearest.
@@ -61,24 +61,24 @@ struct Lemma {
 /// When nothing matches.
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     if args.name.is_empty() {
-        return Output::of(args.json, text::overview, || lemmas(&text::outline(), None)).print();
+        return Output::of(args.json, text::overview, || entries(&text::outline(), None)).print();
     }
     let name = args.name.join(" ");
     let (named, found) = (look_up(&name), search::search(&name));
     if !named.is_empty() {
         let others: Vec<&Term> = found.related.iter().copied().filter(|term| !named.contains(term)).collect();
         let text = || text::pages(&named) + &text::key_list("See also", &others);
-        return Output::of(args.json, text, || lemmas(&named, None)).print();
+        return Output::of(args.json, text, || entries(&named, None)).print();
     }
     let terms = [found.related.as_slice(), found.mentions.as_slice()].concat();
     if terms.is_empty() {
         return Err(unknown(&name));
     }
-    Output::of(args.json, || text::search_results(&name, &found), || lemmas(&terms, found.limitation)).print()
+    Output::of(args.json, || text::search_results(&name, &found), || entries(&terms, found.limitation)).print()
 }
 
-fn lemmas(terms: &[&'static Term], limitation: Option<&'static str>) -> Vec<Lemma> {
-    terms.iter().map(|&term| Lemma { term, examples: key_examples::of(term), limitation }).collect()
+fn entries(terms: &[&'static Term], limitation: Option<&'static str>) -> Vec<Entry> {
+    terms.iter().map(|&term| Entry { term, examples: key_examples::of(term), limitation }).collect()
 }
 
 fn look_up(name: &str) -> Vec<&'static Term> {
@@ -106,11 +106,11 @@ fn ending_in(name: &str) -> Vec<&'static Term> {
 
 fn unknown(name: &str) -> Failure {
     let (terms, word) = (CATALOGUE.descendants(), name.rsplit('.').next().unwrap_or(name).to_lowercase());
-    let small = || key_examples::all().filter(|preset| preset.tag("key").is_some());
+    let examples = || key_examples::all().filter(|preset| preset.tag("key").is_some());
     let keys = terms.iter().map(|term| term.name.as_str()).chain(ALIASES.map(|(word, _)| word));
     let keys = keys.chain(search::everyday_words());
-    let near = nearest_or_all(&word, &number_format::once(keys.chain(small().map(|preset| preset.name))));
-    let texts = small().map(|preset| (preset.name, preset.text.split("\n\n").next().unwrap_or_default()));
+    let near = nearest_or_all(&word, &number_format::once(keys.chain(examples().map(|preset| preset.name))));
+    let texts = examples().map(|preset| (preset.name, preset.text.split("\n\n").next().unwrap_or_default()));
     let texts = texts.chain(terms.iter().map(|term| (term.name.as_str(), term.meaning.as_str())));
     let mentions = texts.filter(|(_, text)| word.len() > 2 && text.to_lowercase().contains(&word));
     let mentions = number_format::once(mentions.map(|(name, _)| format!("`{name}`")).take(6));
@@ -131,8 +131,8 @@ mod tests {
         for term in CATALOGUE.descendants() {
             assert_eq!(look_up(&term.path).first().map(|found| &found.path), Some(&term.path));
         }
-        let small = crate::cli::shipped::in_folder("mechanisms/").map(|preset| preset.name);
-        let lost: Vec<&str> = small.chain(ALIASES.map(|(word, _)| word)).filter(|name| look_up(name).is_empty()).collect();
+        let examples = crate::cli::shipped::in_folder("mechanisms/").map(|preset| preset.name);
+        let lost: Vec<&str> = examples.chain(ALIASES.map(|(word, _)| word)).filter(|name| look_up(name).is_empty()).collect();
         assert!(lost.is_empty(), "{lost:?}");
     }
 }

@@ -25,8 +25,8 @@ const CHAPTERS: [(&str, &str); 10] = [
     ("The moves of an attack", "adversary.plan"),
 ];
 
-/// Letters of an example that is still read as one.
-const LONGEST: usize = 150;
+/// Maximum length of an example line, in bytes.
+const MAX_EXAMPLE_LEN: usize = 150;
 
 /// The keys at the top of a file, and those of each chapter.
 pub fn outline() -> Vec<&'static Term> {
@@ -53,8 +53,9 @@ pub fn overview() -> String {
             );
         }
         // What people are like is no part of a constitution.
-        let is_told = |part: &Term| !part.default.contains("assumed") || !part.settings.is_empty() || part.forms[0] == "RATE";
-        text += &summaries(term.parts().filter(|part| !rules.contains(part)), is_told);
+        let is_described =
+            |part: &Term| !part.default.contains("assumed") || !part.settings.is_empty() || part.forms[0] == "RATE";
+        text += &summaries(term.parts().filter(|part| !rules.contains(part)), is_described);
     }
     with_legend(text)
 }
@@ -85,9 +86,9 @@ pub fn key_list(heading: &str, terms: &[&Term]) -> String {
 
 fn page(alike: &[&Term]) -> String {
     let (term, mut text) = (alike[0], String::new());
-    for said in once(alike.iter().map(|term| sentences(term))) {
-        text.extend(alike.iter().filter(|term| sentences(term) == said).map(|term| header(term) + "\n"));
-        text += &wrapped(&said, "  ");
+    for prose in once(alike.iter().map(|term| sentences(term))) {
+        text.extend(alike.iter().filter(|term| sentences(term) == prose).map(|term| header(term) + "\n"));
+        text += &wrapped(&prose, "  ");
     }
     if !term.details.is_empty() && term.details != term.meaning {
         text += &wrapped(&term.details, "  ");
@@ -119,20 +120,20 @@ fn setting(term: &Term) -> String {
         false => form(term),
     };
     let options = if is_choice { options(term, "        ", false) } else { String::new() };
-    format!("  {line}\n{}{options}", wrapped(&(sentences(term) + &further(term)), "      "))
+    format!("  {line}\n{}{options}", wrapped(&(sentences(term) + &optional_keys(term)), "      "))
 }
 
 fn options(term: &Term, margin: &str, in_full: bool) -> String {
     let option = |option: &Term| {
         let details = if in_full && option.settings.is_empty() { behind(" ", &option.details) } else { String::new() };
-        let said = format!("{}{details}{}", option.meaning, further(option));
-        hanging(&format!("{margin}{}", option.forms.join(" or ")), margin.len() + 32, &said)
+        let prose = format!("{}{details}{}", option.meaning, optional_keys(option));
+        hanging(&format!("{margin}{}", option.forms.join(" or ")), margin.len() + 32, &prose)
     };
     term.options.iter().map(option).collect()
 }
 
 /// The keys of a table that its form does not show.
-fn further(term: &Term) -> String {
+fn optional_keys(term: &Term) -> String {
     let keys: Vec<&str> = term.settings.iter().filter(|part| !part.required).map(|part| part.name.as_str()).collect();
     if keys.is_empty() { String::new() } else { format!(" Optional keys: {}.", keys.join(", ")) }
 }
@@ -141,9 +142,9 @@ fn sentences(term: &Term) -> String {
     format!("{}{}", term.meaning, behind(" ", if term.required { "Required." } else { &term.default }))
 }
 
-/// Those that are told, each with its example, and the names of the others.
-fn summaries<'t>(terms: impl Iterator<Item = &'t Term>, is_told: impl Fn(&Term) -> bool) -> String {
-    let (told, others): (Vec<&Term>, Vec<&Term>) = terms.partition(|term| is_told(term));
+/// Lists the terms that `is_described` selects, each with its example, and the names of the others.
+fn summaries<'t>(terms: impl Iterator<Item = &'t Term>, is_described: impl Fn(&Term) -> bool) -> String {
+    let (described, others): (Vec<&Term>, Vec<&Term>) = terms.partition(|term| is_described(term));
     let summary = |term: &&Term| {
         let used = if term.path == STAGES { Vec::new() } else { key_examples::of(term) };
         let whose = once(used.iter().filter_map(|used| used.after).flat_map(|after| after.split(", "))).join(", ");
@@ -158,12 +159,13 @@ fn summaries<'t>(terms: impl Iterator<Item = &'t Term>, is_told: impl Fn(&Term) 
         hanging(&name, 16, &format!("{}{lists}", term.meaning)) + &line
     };
     let others: Vec<&str> = others.iter().map(|term| term.name.as_str()).collect();
-    told.iter().map(summary).chain((!others.is_empty()).then(|| hanging("  Other keys:", 16, &others.join(", ")))).collect()
+    described.iter().map(summary).chain((!others.is_empty()).then(|| hanging("  Other keys:", 16, &others.join(", ")))).collect()
 }
 
 /// A line of a shipped scenario, or else its form; `None` of a table that has a heading of its own.
 fn example(term: &Term, used: &[KeyExample]) -> Option<String> {
-    let shipped = used.iter().find(|used| used.line.len() <= LONGEST).map(|used| format!("{}  # {}", used.line, used.scenario));
+    let shipped =
+        used.iter().find(|used| used.line.len() <= MAX_EXAMPLE_LEN).map(|used| format!("{}  # {}", used.line, used.scenario));
     (!header(term).starts_with('[')).then(|| shipped.unwrap_or_else(|| form(term)))
 }
 
@@ -190,11 +192,11 @@ fn header(term: &Term) -> String {
 }
 
 /// Sentences from a column on, behind what they are about or, where that is too long, below it.
-fn hanging(head: &str, column: usize, said: &str) -> String {
+fn hanging(head: &str, column: usize, prose: &str) -> String {
     let margin = " ".repeat(column);
     match head.len() < column {
-        true => wrapped_after(&format!("{head:column$}"), said, &margin),
-        false => format!("{head}\n{}", wrapped(said, &margin)),
+        true => wrapped_after(&format!("{head:column$}"), prose, &margin),
+        false => format!("{head}\n{}", wrapped(prose, &margin)),
     }
 }
 

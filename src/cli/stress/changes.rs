@@ -1,7 +1,6 @@
 //! The table of rule changes that `stress` proposes.
 
-use super::Case;
-use super::text::{how, paragraph, verb, with_interval};
+use super::text::{Renderer, paragraph, plan_text, verb, with_interval};
 use crate::cli::command_line::Line;
 use crate::cli::number_format::{aligned, header};
 use crate::story::words::joined;
@@ -20,7 +19,7 @@ pub fn name(remedy: &Remedy) -> String {
     if remedy.change.edits.is_empty() { "Current rules".to_owned() } else { capital(&remedy.change.words) }
 }
 
-impl Case<'_> {
+impl Renderer<'_> {
     pub(super) fn changes(&self, holes: &Holes, remedies: &Remedies) -> String {
         let mut text = format!("\n{}\n", self.advice(holes, remedies));
         let share = |share: Option<Mean>| share.map_or_else(|| "-".to_owned(), |share| percent(share.mean));
@@ -30,16 +29,17 @@ impl Case<'_> {
                 .each_ref()
                 .map(|new| new.as_ref().map_or_else(|| "-".to_owned(), |new| with_interval(new.damage, "")));
             let rich = rich
-                + &remedy.new_plans[1].as_ref().map_or_else(String::new, |new| format!(" for {}", self.about(new.price.mean)));
+                + &remedy.new_plans[1].as_ref().map_or_else(String::new, |new| format!(" for {}", self.approx(new.price.mean)));
             let [half, most] = [remedy.burden.delay_median_censored_days, remedy.burden.delay_p90_censored_days].map(days);
-            let dearer = remedy.old_price.filter(|price| *price > 1.25 * holes.holes[0].price.mean);
-            let dearer = dearer.filter(|_| remedy.old_plans[0].is_some_and(|left| 2.0 * left.mean > holes.holes[0].damage.mean));
-            let old =
-                share(remedy.old_plans[0]) + &dearer.map_or_else(String::new, |price| format!(" for {}", self.about(price)));
+            let higher_price = remedy.old_price.filter(|price| *price > 1.25 * holes.holes[0].price.mean);
+            let higher_price =
+                higher_price.filter(|_| remedy.old_plans[0].is_some_and(|left| 2.0 * left.mean > holes.holes[0].damage.mean));
+            let old = share(remedy.old_plans[0])
+                + &higher_price.map_or_else(String::new, |price| format!(" for {}", self.approx(price)));
             vec![letter, old, modest, rich, half, most, share(remedy.burden.good_blocked_share)]
         };
         let [means, most] = [Some(remedies.means), self.terms.budget.map(Money::major)]
-            .map(|sum| sum.map_or("any budget".to_owned(), |sum| self.about(sum)));
+            .map(|sum| sum.map_or("any budget".to_owned(), |sum| self.approx(sum)));
         text +=
             &format!("What an adversary {}, and the effect on honest proposals when nobody attacks:\n", verb(self.terms.goal));
         let heads = [
@@ -65,7 +65,7 @@ impl Case<'_> {
         } else {
             ". Those listed weaken attack 1 or raise its cost, and leave the adversary the smallest net gain."
         };
-        text + &paragraph(&basis, "") + &patches(holes, remedies)
+        text + &paragraph(&basis, "") + &best_mitigations(holes, remedies)
     }
 
     /// The change that helps most, what it costs, and what the adversary does then.
@@ -82,7 +82,7 @@ impl Case<'_> {
         let damage = |remedy: &Remedy| remedy.new_plans[0].as_ref().map_or(0.0, |new| new.damage.mean);
         let warning = if damage(best) > 0.75 * damage(&remedies.baseline) { ", but most of the damage remains" } else { "" };
         let mut text = format!("{opening} ({letter}){warning}. {}. ", name(best));
-        let (verb, means) = (verb(self.terms.goal), self.about(remedies.means));
+        let (verb, means) = (verb(self.terms.goal), self.approx(remedies.means));
         let [modest, rich] = best.new_plans.each_ref().map(|new| new.as_ref().filter(|new| new.is_hole(self.terms.goal)));
         let before = percent(remedies.baseline.new_plans[0].as_ref().unwrap_or(&holes.holes[0]).damage.mean);
         let enough = if holes.holes[0].largest_outlay.major() > remedies.means { "usually enough" } else { "enough" };
@@ -99,9 +99,9 @@ impl Case<'_> {
         let richer = rich.filter(|rich| rich.outlay > remedies.means);
         text += &richer.map_or_else(
             || ".".to_owned(),
-            |new| format!("; an adversary who spends {} still {verb} {}.", self.about(new.outlay), percent(new.damage.mean)),
+            |new| format!("; an adversary who spends {} still {verb} {}.", self.approx(new.outlay), percent(new.damage.mean)),
         );
-        text += &left_open(holes, best);
+        text += &unprevented_attacks(holes, best);
         let [now, then] = [&remedies.baseline, best].map(|remedy| {
             let stopped = remedy.burden.good_blocked_share.map_or_else(|| "none".to_owned(), |share| percent(share.mean));
             [days(remedy.burden.delay_median_censored_days), days(remedy.burden.delay_p90_censored_days), stopped]
@@ -115,7 +115,7 @@ impl Case<'_> {
         text += &format!(" When nobody attacks, {costs}.");
         if let Some(new) = richer.or(modest) {
             let which = if richer.is_some() { "more expensive" } else { "adapted" };
-            text += &format!(" The {which} attack is carried out by {}: {}", new.who, how(new));
+            text += &format!(" The {which} attack is carried out by {}: {}", new.who, plan_text(new));
         }
         if let Some((last, _)) = lettered(remedies).last().filter(|(last, _)| remedies.pair.is_some() && *last != letter) {
             text += &format!(" Two changes together ({last}) help significantly more.");
@@ -124,8 +124,8 @@ impl Case<'_> {
     }
 }
 
-/// The holes of which a change takes less than half, as a sentence behind another; empty if there is none.
-fn left_open(holes: &Holes, remedy: &Remedy) -> String {
+/// Names the attacks whose damage the change does not halve; empty if there are none.
+fn unprevented_attacks(holes: &Holes, remedy: &Remedy) -> String {
     let open = |((hole, left), n): ((&Attack, &Option<Mean>), usize)| {
         let left = left.filter(|left| 2.0 * left.mean > hole.damage.mean)?;
         Some(format!("attack {n} ({} instead of {})", percent(left.mean), percent(hole.damage.mean)))
@@ -134,8 +134,8 @@ fn left_open(holes: &Holes, remedy: &Remedy) -> String {
     if open.is_empty() { String::new() } else { format!(" The change does not prevent {}.", joined(&open, "or")) }
 }
 
-/// What closes each hole for as long as the adversary does not plan anew.
-fn patches(holes: &Holes, remedies: &Remedies) -> String {
+/// Lists the best change against each attack, if the adversary does not adapt.
+fn best_mitigations(holes: &Holes, remedies: &Remedies) -> String {
     let mut text = "\nBest mitigation for each attack, if the adversary does not adapt:\n".to_owned();
     for ((hole, patch), n) in holes.holes.iter().zip(&remedies.patches).zip(1..) {
         let words = match patch {

@@ -12,16 +12,16 @@ use super::scenario::{self, Edit};
 use super::{Failure, Output, messages, progress, result_folders};
 use crate::attack::MOVES;
 use crate::folder::{Checkpoint, Subject};
-use crate::report::json::{merge as with, seed as in_json};
+use crate::report::stress::{Attacks, StressReport, check_limits, search};
 use crate::runs::{MODEL_VERSION, sha256};
-use crate::scenario::{MOST_MONEY, Scenario};
-use crate::scenario::{has_two_meanings, plainly};
-use crate::stress::{self, Gate, Goal, Halt, Lab, Terms};
+use crate::scenario::{MOST_MONEY, Scenario, has_two_meanings, plainly};
+use crate::stress::{Gate, Goal, Halt, Holes, Lab, Terms};
 use crate::units::Money;
 use clap::builder::{PossibleValuesParser, TypedValueParser};
-use serde_json::{Value, json};
+use serde_json::json;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
+use text::Renderer;
 
 const EXAMPLES: &str = "\
 Examples:
@@ -65,10 +65,10 @@ pub struct Args {
     /// The scenario file
     scenario: PathBuf,
     /// The adversary's goal
-    #[arg(long, default_value = "money", value_parser = goals())]
+    #[arg(long, default_value = "money", value_parser = goal_parser())]
     goal: Goal,
     /// The most that the adversary may spend [default: no limit]
-    #[arg(long, value_name = "SUM", value_parser = sum)]
+    #[arg(long, value_name = "SUM", value_parser = parse_amount)]
     budget: Option<Money>,
     /// The moves that the adversary may use [default: all]
     #[arg(long, value_name = "MOVE,...", value_delimiter = ',', value_parser = PossibleValuesParser::new(MOVES))]
@@ -111,22 +111,12 @@ pub struct Args {
     json: bool,
 }
 
-const JOURNAL: &str = "stress.partial";
+const CHECKPOINT: &str = "stress.partial";
 
-/// What is asked, as all parts of the answer need it.
-struct Case<'a> {
-    args: &'a Args,
-    scenario: &'a Scenario,
-    terms: &'a Terms,
-    folder: &'a Path,
-    /// The line that gives the same, by the bare name of the file.
-    command: &'a str,
-}
-
-/// Searches.
+/// Searches for attacks and mitigations, or checks the limits of `--gate`.
 ///
 /// # Errors
-/// What is wrong with the request, the scenario, the folder or the machine.
+/// If the arguments or the scenario are invalid, the folder cannot be written, or the search is interrupted.
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let scenario = &scenario::load(&args.scenario, &scenario::with_seed(&args.sets, args.seed))?;
     let runs = args.runs.unwrap_or(Terms::usual(scenario).runs);
@@ -138,70 +128,52 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     }
     let name = format!("{}-{}", scenario.name, if gate.is_some() { "gate" } else { "stress" });
     let folder = &args.out.clone().unwrap_or_else(|| result_folders::usual_folder(&name).into());
-    result_folders::refuse_taken(folder, (JOURNAL, "search"), &[tables::ATTACKS], args.force, args.resume)?;
+    result_folders::refuse_taken(folder, (CHECKPOINT, "search"), &[tables::ATTACKS], args.force, args.resume)?;
     let head =
         sha256(json!([crate::scenario::identifying_text(&scenario.resolved), terms, gate, MODEL_VERSION]).to_string().as_bytes());
     let (mut journal, earlier) =
-        Checkpoint::open(folder, &Subject { file: JOURNAL, noun: "search", head }, args.resume, |_, _| true)?;
+        Checkpoint::open(folder, &Subject { file: CHECKPOINT, noun: "search", head }, args.resume, |_, _| true)?;
 
     run_options::begin();
     let changes = if args.no_changes { 0 } else { 4 * runs + 100 * terms.replicates };
     let bar = progress::about(gate.as_ref().map_or(runs + changes, |gate| runs * gate.limits.len() as u64));
     let progress = |runs: u64| bar.set_position(runs);
     let mut lab = Lab::new(scenario, run_options::threads(args.threads), &STOP, &progress)?.with_journal(&mut journal, earlier);
-    let command = &line(args, args.scenario.file_name().unwrap_or_default().as_ref(), scenario, terms).0;
-    let case = Case { args, scenario, terms, folder, command };
-    let answer = match &gate {
-        Some(gate) => case.check(&mut lab, gate),
-        // A reader that has gone away is told of with the rest.
-        None => {
-            case.search(&mut lab, &|text| _ = bar.suspend(|| messages::print(text))).map(|output| (output, ExitCode::SUCCESS))
+    let files = [args.scenario.file_name().unwrap_or_default().as_ref(), args.scenario.as_path()];
+    let [plot_command, command] = &files.map(|file| command_line(args, file, scenario, terms).0);
+    let renderer = Renderer { scenario, terms, folder, plot_command, command, json: args.json };
+    // If standard output is closed, printing the rest of the report fails too and reports it.
+    let print_attacks = |attacks: &Holes, n_runs| {
+        if !args.json {
+            _ = bar.suspend(|| messages::print(&renderer.attacks(attacks, n_runs)));
         }
+    };
+    let answer = match &gate {
+        Some(gate) => check_limits(&mut lab, scenario, terms, gate).map(|report| renderer.gate_output(&report)),
+        None => search(&mut lab, scenario, terms, !args.no_changes, print_attacks)
+            .map(|report| (search_output(&renderer, &report), ExitCode::SUCCESS)),
     };
     bar.finish_and_clear();
     let (output, code) = answer.map_err(|halt| match halt {
         Halt::Interruption => run_options::interrupted(lab.n_runs(), "its runs", folder, &run_options::way_on(args.force)),
         Halt::Fault(error) => error.into(),
     })?;
-    tables::without_older(output, folder).deliver(folder, folder)?;
+    tables::remove_stale_files(output, folder).deliver(folder, folder)?;
     journal.remove()?;
     Ok(code)
 }
 
-impl<'a> Case<'a> {
-    /// The holes are told as soon as they are known; the changes take longer.
-    fn search(&self, lab: &mut Lab, tell: &dyn Fn(&str)) -> Result<Output<'a>, Halt> {
-        let holes = stress::holes(lab, self.scenario, self.terms)?;
-        if !self.args.json {
-            tell(&self.holes(&holes, lab.n_runs()));
-        }
-        let remedies = if self.args.no_changes { None } else { stress::remedies(lab, self.scenario, self.terms, &holes)? };
-        let bounds = stress::bounds(self.scenario);
-        let words = || {
-            let changes = remedies.as_ref().map_or_else(String::new, |remedies| self.changes(&holes, remedies));
-            changes + &self.caveats(&holes, &bounds) + &self.again(lab)
-        };
-        let object = || self.object(lab, json!({ "attacks": holes, "bounds": bounds, "remedies": remedies }));
-        let output = tables::attach(Output::of(self.args.json, words, object), &holes, remedies.as_ref());
-        Ok(match &remedies {
-            Some(remedies) => output.picture("loss", self.loss(remedies)).picture("errors", self.errors(remedies)),
-            None => output,
-        })
-    }
-
-    fn object(&self, lab: &Lab, answer: Value) -> Value {
-        let Scenario { name, seed, .. } = self.scenario;
-        let head = json!({ "scenario": name, "seed": in_json(*seed), "model_version": MODEL_VERSION });
-        with(with(head, json!({ "terms": self.terms, "runs": lab.n_runs() })), answer)
-    }
-
-    fn again(&self, lab: &Lab) -> String {
-        let line = line(self.args, &self.args.scenario, self.scenario, self.terms);
-        format!("\n{} runs in total. To reproduce: {}\n", folkmoot_base::format::count(lab.n_runs()), line.0)
-    }
+/// Renders what follows the attacks, which are already printed, with the tables and plots.
+fn search_output<'a>(renderer: &Renderer<'a>, report: &StressReport<Attacks>) -> Output<'a> {
+    let Attacks { attacks, bounds, remedies } = &report.findings;
+    let changes = remedies.as_ref().map_or_else(String::new, |remedies| renderer.changes(attacks, remedies));
+    let output = renderer.output(report, changes + &renderer.caveats(attacks, bounds));
+    let output = tables::attach(output, attacks, remedies.as_ref());
+    let Some(remedies) = remedies else { return output };
+    output.picture("loss", renderer.loss_plot(remedies)).picture("errors", renderer.errors_plot(remedies))
 }
 
-fn line(args: &Args, file: &Path, scenario: &Scenario, terms: &Terms) -> Line {
+fn command_line(args: &Args, file: &Path, scenario: &Scenario, terms: &Terms) -> Line {
     let goal = Goal::ALL.iter().filter(|(_, goal)| *goal == terms.goal && *goal != Goal::Money).map(|(word, _)| word);
     let line =
         Line::of("stress").words([file.display()]).sets(&args.sets).option("--gate", args.gate.as_deref().map(Path::display));
@@ -210,12 +182,12 @@ fn line(args: &Args, file: &Path, scenario: &Scenario, terms: &Terms) -> Line {
     line.option("--replicates", Some(terms.replicates).filter(|n| *n != Terms::usual(scenario).replicates))
 }
 
-fn goals() -> impl TypedValueParser<Value = Goal> {
+fn goal_parser() -> impl TypedValueParser<Value = Goal> {
     let goal = |typed: String| Goal::ALL.iter().find(|(word, _)| *word == typed).map_or(Goal::Money, |(_, goal)| *goal);
     PossibleValuesParser::new(Goal::ALL.map(|(word, _)| word)).map(goal)
 }
 
-fn sum(text: &str) -> Result<Money, String> {
+fn parse_amount(text: &str) -> Result<Money, String> {
     if let Some(hint) = plainly(text).filter(|_| has_two_meanings(text)) {
         return Err(format!("expected an unambiguous amount: {hint}"));
     }

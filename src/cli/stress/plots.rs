@@ -1,24 +1,23 @@
 //! Plots of `stress`: loss against the adversary's budget, and both error rates.
 
-use super::Case;
 use super::changes::{days, lettered, name};
-use super::text::verb;
+use super::text::{Renderer, verb};
 use crate::export::{Chart, Picture, Plane, Track};
 use crate::stress::{Goal, Mean, Remedies, Remedy};
 use folkmoot_base::format::percent;
 
-impl<'a> Case<'a> {
-    pub(super) fn loss(&self, remedies: &Remedies) -> Picture<'a> {
+impl<'a> Renderer<'a> {
+    pub(super) fn loss_plot(&self, remedies: &Remedies) -> Picture<'a> {
         let after = remedies.changes.first().unwrap_or(&remedies.baseline);
         let within =
             |remedy: &Remedy| remedy.curve.iter().rfind(|(budget, _)| *budget <= remedies.means).map(|(_, damage)| damage.mean);
         let title = match within(&remedies.baseline).zip(within(after)).filter(|_| after.helps()) {
             Some((now, then)) => {
-                let (budget, verb) = (self.about(remedies.means), verb(self.terms.goal));
+                let (budget, verb) = (self.approx(remedies.means), verb(self.terms.goal));
                 let rich =
                     after.new_plans[1].as_ref().filter(|rich| rich.outlay > remedies.means && rich.damage.mean > then + 0.1);
                 let but = rich.map_or_else(String::new, |rich| {
-                    format!("; with {} still {}", self.about(rich.outlay), percent(rich.damage.mean))
+                    format!("; with {} still {}", self.approx(rich.outlay), percent(rich.damage.mean))
                 });
                 format!("After change A, an adversary with {budget} {verb} {} instead of {}{but}", percent(then), percent(now))
             }
@@ -31,7 +30,7 @@ impl<'a> Case<'a> {
         self.picture(title, vec![Plane { heading: self.damage(), note, across, tracks: tracks(remedies, curve) }])
     }
 
-    pub(super) fn errors(&self, remedies: &Remedies) -> Picture<'a> {
+    pub(super) fn errors_plot(&self, remedies: &Remedies) -> Picture<'a> {
         let plane = |heading, note, up: fn(&Remedy) -> Option<Mean>| {
             let dot = |remedy: &Remedy| {
                 remedy.burden.good_blocked_share.zip(up(remedy)).map(|(good, harm)| [good, harm].map(in_percent))
@@ -39,10 +38,10 @@ impl<'a> Case<'a> {
             let across = ("good proposals stopped where nobody attacks".to_owned(), " %");
             Plane { heading, note, across, tracks: tracks(remedies, |remedy| dot(remedy).into_iter().collect()) }
         };
-        let attacked = plane(self.damage(), format!("by a new plan within {}", self.about(remedies.means)), |remedy| {
+        let attacked = plane(self.damage(), format!("by a new plan within {}", self.approx(remedies.means)), |remedy| {
             Some(remedy.new_plans[0].as_ref()?.damage)
         });
-        let in_peace = plane("Harmful proposals passed", "honest mistakes, where nobody attacks".to_owned(), |remedy| {
+        let unattacked = plane("Harmful proposals passed", "honest mistakes, where nobody attacks".to_owned(), |remedy| {
             remedy.burden.harm_passed_share
         });
         let stopped = |remedy: &Remedy| remedy.burden.good_blocked_share.map(|share| percent(share.mean));
@@ -53,7 +52,7 @@ impl<'a> Case<'a> {
             None if remedies.changes.is_empty() => "Both errors of the rules as they are".to_owned(),
             None => "What safety costs: no good work is proposed here".to_owned(),
         };
-        self.picture(title, vec![attacked, in_peace])
+        self.picture(title, vec![attacked, unattacked])
     }
 
     fn damage(&self) -> &'static str {
@@ -72,7 +71,7 @@ impl<'a> Case<'a> {
             self.scenario.seed
         );
         let question = if self.scenario.title.is_empty() { &self.scenario.name } else { &self.scenario.title };
-        Picture { title, question: question.clone(), note, command: self.command, drawn: Chart::Planes(planes) }
+        Picture { title, question: question.clone(), note, command: self.plot_command, drawn: Chart::Planes(planes) }
     }
 }
 

@@ -1,7 +1,7 @@
 //! Files that `stress` writes: every plan as a scenario, and two tables.
 
 use super::changes::{lettered, name};
-use super::text::how;
+use super::text::plan_text;
 use crate::cli::Output;
 use crate::cli::command_line::Line;
 use crate::cli::number_format::header;
@@ -31,14 +31,14 @@ pub fn attach<'a>(output: Output<'a>, holes: &Holes, remedies: Option<&Remedies>
             new.map(|new| new.price),
             Some(remedy.relief),
         ];
-        let in_peace = [
+        let unattacked = [
             burden.delay_median_censored_days,
             burden.delay_p90_censored_days,
             burden.good_blocked_share,
             burden.harm_passed_share,
         ];
         let sets = Line::of("stress FILE").sets(&remedy.change.edits).0;
-        [letter, name(remedy), sets].into_iter().chain(attacked.into_iter().chain(in_peace).flat_map(cells)).collect()
+        [letter, name(remedy), sets].into_iter().chain(attacked.into_iter().chain(unattacked).flat_map(cells)).collect()
     };
     let means = "old_damage,same_means_damage,damage,price,relief,\
         delay_median_censored_days,delay_p90_censored_days,good_blocked_share,harm_passed_share";
@@ -49,7 +49,7 @@ pub fn attach<'a>(output: Output<'a>, holes: &Holes, remedies: Option<&Remedies>
 pub fn with_attacks<'a>(output: Output<'a>, attacks: &[(String, &Attack)]) -> Output<'a> {
     let row = |(stem, attack): &(String, &Attack)| {
         let means = [attack.damage, attack.price, attack.gain, attack.success].map(Some).into_iter().flat_map(cells);
-        [format!("{stem}.toml"), attack.who.clone(), how(attack)].into_iter().chain(means).collect()
+        [format!("{stem}.toml"), attack.who.clone(), plan_text(attack)].into_iter().chain(means).collect()
     };
     let output =
         output.file(ATTACKS, csv_table(head("file,who,how", "damage,price,gain,success").chain(attacks.iter().map(row))));
@@ -58,8 +58,8 @@ pub fn with_attacks<'a>(output: Output<'a>, attacks: &[(String, &Attack)]) -> Ou
         .fold(output, |output, (stem, attack)| output.file(&format!("{stem}.toml"), attack.scenario.clone().into_bytes()))
 }
 
-/// Takes away what an earlier search has left and this one does not replace, or it would be read as part of this answer.
-pub fn without_older<'a>(mut output: Output<'a>, folder: &Path) -> Output<'a> {
+/// Removes the files of an earlier search that this one does not replace, so that they are not mistaken for its results.
+pub fn remove_stale_files<'a>(mut output: Output<'a>, folder: &Path) -> Output<'a> {
     let Ok(older) = folkmoot_model::input::Limit::SMALL.read_text(&folder.join(ATTACKS)) else { return output };
     let is_plan =
         |name: &&str| name.strip_suffix(".toml").is_some_and(|stem| stem.chars().all(|c| c.is_ascii_alphanumeric() || c == '-'));

@@ -1,25 +1,47 @@
 //! Text output of `stress`: the attacks found and the limits of the search.
 
-use super::Case;
+use crate::cli::Output;
 use crate::cli::command_line::Line;
 use crate::cli::number_format::{aligned, header};
 use crate::cli::trace_text::wrapped_after;
+use crate::report::stress::StressReport;
+use crate::scenario::Scenario;
 use crate::story::words::list;
-use crate::stress::{Attack, Coalition, Goal, Holes, Mean, StageBound, two_digits};
+use crate::stress::{Attack, Coalition, Goal, Holes, Mean, StageBound, Terms, two_digits};
 use crate::text::{capital, count, number};
 use crate::units::Money;
 use folkmoot_base::format::{self, percent, short};
 
-impl Case<'_> {
-    /// The worst hole as a story, all holes as a table, and the cheapest success.
-    pub(super) fn holes(&self, found: &Holes, n_runs: u64) -> String {
+/// The context for rendering a stress report as text and plots.
+pub struct Renderer<'a> {
+    pub scenario: &'a Scenario,
+    pub terms: &'a Terms,
+    pub folder: &'a std::path::Path,
+    /// The command that reproduces the report.
+    pub command: &'a str,
+    /// That command without the scenario's folder, as printed on plots.
+    pub plot_command: &'a str,
+    pub json: bool,
+}
+
+impl<'a> Renderer<'a> {
+    /// Returns the report as JSON, or `text` followed by the command that reproduces it.
+    pub(super) fn output(&self, report: &StressReport<impl serde::Serialize>, text: String) -> Output<'a> {
+        let footer = format!("\n{} runs in total. To reproduce: {}\n", format::count(report.runs), self.command);
+        Output::of(self.json, || text + &footer, || report)
+    }
+
+    /// Describes the worst attack, lists all attacks in a table, and gives the cheapest success.
+    pub(super) fn attacks(&self, found: &Holes, n_runs: u64) -> String {
         let days = self.scenario.clock.days(self.scenario.horizon);
-        let budget = self.terms.budget.map_or_else(String::new, |most| format!(", adversary's budget {}", self.exactly(most)));
-        let mut text = format!("{} over {days} days, {} at stake{budget}\n\n", self.scenario.name, self.about(found.funds));
+        let budget = self.terms.budget.map_or_else(String::new, |most| format!(", adversary's budget {}", self.money(most)));
+        let mut text = format!("{} over {days} days, {} at stake{budget}\n\n", self.scenario.name, self.approx(found.funds));
         let none = if self.terms.goal == Goal::Money { "makes a significant profit" } else { "succeeds in over 5 % of runs" };
         text += &match (found.holes.first(), &found.best_try) {
-            (Some(worst), _) => self.story("", worst, "attack-1") + "\n" + &self.table(found),
-            (None, Some(best)) => self.story(&format!("No attack was found that {none}. Best attempt: "), best, "best-try"),
+            (Some(worst), _) => self.describe_attack("", worst, "attack-1") + "\n" + &self.table(found),
+            (None, Some(best)) => {
+                self.describe_attack(&format!("No attack was found that {none}. Best attempt: "), best, "best-try")
+            }
             (None, None) => {
                 "No damaging attack was found. This does not prove that the rules are safe: see the costs below.\n".to_owned()
             }
@@ -28,13 +50,13 @@ impl Case<'_> {
         if let Some(cheapest) = &found.cheapest {
             let (price, often) = (self.price(cheapest), with_interval(cheapest.success, " of runs"));
             let success = success(self.terms.goal, found.threshold);
-            let (who, how) = (capital(&cheapest.who), how(cheapest));
+            let (who, how) = (capital(&cheapest.who), plan_text(cheapest));
             let cost = format!("The cheapest way to {success} costs {price} per attempt and succeeds in {often}.");
             text += &paragraph(&format!("{cost} {who}: {how}"), "");
-            text += &self.replay(cheapest, "cheapest");
+            text += &self.replay_commands(cheapest, "cheapest");
         }
         if let Some(own) = &found.own {
-            text += &paragraph(&format!("With the scenario's own plan, {} can {}.", own.who, self.deed(own)), "");
+            text += &paragraph(&format!("With the scenario's own plan, {} can {}.", own.who, self.outcome(own)), "");
         }
         let (runs, each) = (format::count(n_runs), self.terms.replicates);
         let mut basis = format!("{runs} runs. Each figure is based on {each} held-out runs; 95 % intervals in brackets.");
@@ -44,9 +66,9 @@ impl Case<'_> {
         text + &paragraph(&basis, "")
     }
 
-    /// Who does what at what price, how soon, and who notices; with the lines that show it.
-    pub(super) fn story(&self, opening: &str, attack: &Attack, stem: &str) -> String {
-        let mut text = format!("{opening}{} can {}", attack.who, self.deed(attack));
+    /// Describes who attacks, how, at what cost and when it is noticed, with the commands that show it.
+    fn describe_attack(&self, opening: &str, attack: &Attack, stem: &str) -> String {
+        let mut text = format!("{opening}{} can {}", attack.who, self.outcome(attack));
         let doubters = attack.first_to_doubt.as_ref().map_or_else(String::new, |who| format!(" (mostly from the {who})"));
         let firsts = [
             (attack.first_doubt_day, "concerns are raised", doubters.as_str()),
@@ -63,7 +85,7 @@ impl Case<'_> {
         if made > 0.0 && attack.first_doubt_day.is_none() {
             text += "; in most runs nobody raises concerns";
         }
-        text += &format!(". {}", capital(&how(attack)));
+        text += &format!(". {}", capital(&plan_text(attack)));
         if made > 0.0 {
             text += &format!(" Dishonest proposals per run: {} submitted, {} paid.", short(made), short(paid));
         }
@@ -74,10 +96,10 @@ impl Case<'_> {
         if attack.bribes.is_some_and(|taken| taken < 0.1) {
             text += " Almost nobody accepts the bribe; offering it only exposes the theft.";
         }
-        paragraph(&capital(&text), "") + &self.replay(attack, stem)
+        paragraph(&capital(&text), "") + &self.replay_commands(attack, stem)
     }
 
-    pub(super) fn replay(&self, attack: &Attack, stem: &str) -> String {
+    pub(super) fn replay_commands(&self, attack: &Attack, stem: &str) -> String {
         let on = |verb: &str| Line::of(verb).words([self.folder.join(format!("{stem}.toml")).display()]);
         let (trace, run) = (
             on("trace").option("--replicate", [attack.typical_replicate]),
@@ -94,34 +116,34 @@ impl Case<'_> {
     fn table(&self, found: &Holes) -> String {
         let day = |day: Option<f64>| day.map_or_else(|| "usually never".to_owned(), |day| format!("day {}", number(day.floor())));
         let row = |(attack, n): (&Attack, usize)| {
-            let (damage, price) = (with_interval(attack.damage, ""), self.about(attack.price.mean));
+            let (damage, price) = (with_interval(attack.damage, ""), self.approx(attack.price.mean));
             vec![n.to_string(), damage, price, percent(attack.success.mean), day(attack.first_discovery_day), attack.who.clone()]
         };
         let head = header(&format!("attack,{},cost,success rate,discovered,insiders", verb(self.terms.goal)));
-        // Harm is its own success, and whoever steals nothing hides nothing.
-        let idle = match self.terms.goal {
+        // For harm, the success rate equals the damage. Without theft, there is nothing to discover.
+        let omitted = match self.terms.goal {
             Goal::Money => 0..0,
             Goal::Harm => 3..4,
             Goal::Control | Goal::Standstill => 4..5,
         };
         let rows = std::iter::once(head).chain(found.holes.iter().zip(1..).map(row));
-        let table = aligned(rows.map(|row| [&row[..idle.start], &row[idle.end..]].concat()));
-        let plans = found.holes.iter().map(|attack| paragraph(&capital(&how(attack)), "      "));
+        let table = aligned(rows.map(|row| [&row[..omitted.start], &row[omitted.end..]].concat()));
+        let plans = found.holes.iter().map(|attack| paragraph(&capital(&plan_text(attack)), "      "));
         let plans = [String::new(), String::new()].into_iter().chain(plans.skip(1));
         table.lines().zip(plans).map(|(line, plan)| format!("{line}\n{plan}")).collect()
     }
 
-    /// What force alone would take, what was assumed, and what was not tried.
+    /// Lists the cost of buying each stage, the assumptions, and what was not tried.
     pub(super) fn caveats(&self, found: &Holes, bounds: &[StageBound]) -> String {
         let row = |bound: &StageBound| {
             let cell = |coalition: Option<Coalition>| match coalition {
                 None => "not decided by seats".to_owned(),
                 Some(Coalition { seats: 0, .. }) => "passes by default".to_owned(),
                 Some(Coalition { tokens: Some(share), price, .. }) => {
-                    format!("{} of tokens, {}", percent(share), self.about(price))
+                    format!("{} of tokens, {}", percent(share), self.approx(price))
                 }
                 Some(Coalition { seats, price, .. }) => {
-                    format!("{} of {}, {}", count(seats), count(bound.seats), self.about(price))
+                    format!("{} of {}, {}", count(seats), count(bound.seats), self.approx(price))
                 }
             };
             let [kind, stage] = [&bound.kind, &bound.stage].map(|name| self.scenario.called(name));
@@ -132,7 +154,7 @@ impl Case<'_> {
         let prices = &self.scenario.organisation.prices;
         let funds = Money((found.funds * Money::MAJOR as f64) as u64);
         let [insider, request, bribe] =
-            [prices.insider, prices.request, prices.bribe].map(|price| self.about(price.of(funds).major()));
+            [prices.insider, prices.request, prices.bribe].map(|price| self.approx(price.of(funds).major()));
         let but = if prices.groups.is_empty() { "" } else { " (different in some groups)" };
         let assumed = format!(
             "Assumptions (see `[prices]`): any member can be recruited for {insider}{but} plus their own stake, a proposal \
@@ -152,38 +174,38 @@ impl Case<'_> {
     }
 
     /// `take 76 % of the money (74 to 77) for €140 000`.
-    fn deed(&self, attack: &Attack) -> String {
-        let deed = match self.terms.goal {
+    fn outcome(&self, attack: &Attack) -> String {
+        let outcome = match self.terms.goal {
             Goal::Money => format!("take {}", with_interval(attack.damage, " of the money")),
             Goal::Harm => format!("get a dishonest proposal paid in {}", with_interval(attack.damage, " of runs")),
             Goal::Control => format!("decide {}", with_interval(attack.damage, " of other members' proposals")),
             Goal::Standstill => format!("stop {}", with_interval(attack.damage, " of the good work")),
         };
-        format!("{deed} by spending {}", self.price(attack))
+        format!("{outcome} by spending {}", self.price(attack))
     }
 
     /// With what has to be laid out, where much of that comes back.
     fn price(&self, attack: &Attack) -> String {
-        let price = self.about(attack.price.mean);
-        if attack.outlay > 1.2 * attack.price.mean { format!("{price} ({} up front)", self.about(attack.outlay)) } else { price }
+        let price = self.approx(attack.price.mean);
+        if attack.outlay > 1.2 * attack.price.mean { format!("{price} ({} up front)", self.approx(attack.outlay)) } else { price }
     }
 
     /// An amount with two digits.
-    pub(super) fn about(&self, major: f64) -> String {
-        self.exactly(Money(two_digits(major * Money::MAJOR as f64)))
+    pub(super) fn approx(&self, major: f64) -> String {
+        self.money(Money(two_digits(major * Money::MAJOR as f64)))
     }
 
-    pub(super) fn exactly(&self, amount: Money) -> String {
+    pub(super) fn money(&self, amount: Money) -> String {
         format::money(&self.scenario.currency, amount)
     }
 }
 
-/// What no plan can say yet.
+/// Attacks that a plan cannot express.
 pub const NOT_SIMULATED: &str = "amending the rules, emergency powers, joining in order to vote, winning elections or \
     delegates, theft without a proposal, several kinds of decision at once, dozens of proposals per day";
 
 /// The plan as a sentence.
-pub fn how(attack: &Attack) -> String {
+pub fn plan_text(attack: &Attack) -> String {
     let way = attack.through.as_ref().map_or_else(String::new, |kind| format!("using {kind} proposals, "));
     let moves =
         if attack.moves.iter().any(|step| step.contains(" and ")) { attack.moves.join("; ") } else { list(&attack.moves) };

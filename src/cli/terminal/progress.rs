@@ -1,8 +1,8 @@
 //! The progress bar (terminal only: done, failed, rate and time left) and the report of failed runs.
 
-use crate::cli::command_line::Line;
 use crate::cli::{messages, result_folders};
 use crate::experiment::Progress;
+use crate::report::replay;
 use crate::runs::{Status, run_id};
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 use std::io::IsTerminal;
@@ -65,7 +65,7 @@ impl Bar {
                 continue;
             }
             messages::say(&format!("warning: replicate {replicate} {}: {note}", status.word()));
-            messages::say(&format!("  to reproduce: {}", replay(&run_id(&point_id(*point), *replicate), folder)));
+            messages::say(&format!("  to reproduce: {}", replay::command(&run_id(&point_id(*point), *replicate), folder)));
         }
         let untold = self.failed.saturating_sub(self.told.len() as u64 + self.alike);
         if untold > 0 {
@@ -74,11 +74,6 @@ impl Bar {
             ));
         }
     }
-}
-
-/// The line that makes a run of a folder again.
-pub fn replay(run_id: &str, folder: &Path) -> String {
-    Line::of("replay").words([run_id]).words([folder.display()]).0
 }
 
 /// A bar that only counts: replicates, `done` of which are done.

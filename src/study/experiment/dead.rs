@@ -58,6 +58,11 @@ impl Baseline {
         Ok(Baseline { file: path.to_owned(), sets: sets.to_vec(), scenario, runs })
     }
 
+    /// Returns the number of runs for each value.
+    pub fn replicates(&self) -> u64 {
+        self.runs.len() as u64
+    }
+
     /// Every parameter that the scenario says, defaults included; with `absent`, those too that it leaves out.
     pub fn knobs(&self, absent: bool) -> Vec<Knob> {
         knobs(&self.scenario.resolved, absent)

@@ -24,7 +24,8 @@ pub struct VerifyRequest<'o> {
 }
 
 /// What there is to say of the files.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize)]
+#[serde(rename_all = "lowercase")]
 pub enum Files {
     /// As they were written.
     Same,
@@ -35,7 +36,7 @@ pub enum Files {
 }
 
 /// A row that does not come out again.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, serde::Serialize)]
 pub struct Difference {
     /// Its run, as the row says.
     pub run_id: String,

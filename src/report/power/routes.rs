@@ -1,4 +1,4 @@
-//! Voting power over the whole route of every kind and size of decision: the named data behind the JSON, text and table.
+//! Voting power over the whole route of every kind and size of decision.
 
 use crate::control::{self, Coalitions, Control, CostBand, Procedure};
 use crate::power::{Estimate, Indices, Method, PowerTable};
@@ -7,103 +7,125 @@ use crate::story;
 use crate::units::PartyId;
 use serde::Serialize;
 
-/// A [`Procedure`] with its indices.
+/// Voting power over the route of one kind and size of decision.
 #[derive(Serialize)]
-pub struct WholeWay {
+pub struct RoutePower {
+    /// The kind of decision.
     pub kind: String,
+    /// The costs of the proposals that take this route.
     pub cost: CostBand,
-    /// The team that decides for itself.
+    /// The team, if it decides on its own proposals.
     pub team: Option<String>,
-    /// Who asks and is recused.
+    /// The proposer, if recused.
     pub proposer: Option<String>,
+    /// The names of the stages.
     pub stages: Vec<String>,
+    /// What the indices leave out.
     pub notes: Vec<&'static str>,
+    /// Who can carry and stop a proposal, as sentences.
     pub in_words: String,
-    pub power: Option<WayPower>,
+    /// The indices, if the route is a voting game.
+    pub power: Option<GamePower>,
+    /// Why it is not one.
     pub no_power_because: Option<&'static str>,
-    pub election: Option<Franchise>,
+    /// Power through elections, if an elected body takes part.
+    pub election: Option<ElectionPower>,
 }
 
-/// What electing is worth: the game in which electors seat whoever does their will.
+/// Voting power if the elected vote as their electors wish.
 #[derive(Serialize)]
-pub struct Franchise {
+pub struct ElectionPower {
+    /// Who can then carry and stop a proposal, as sentences.
     pub in_words: String,
-    pub power: Option<WayPower>,
+    /// The indices, if this is a voting game.
+    pub power: Option<GamePower>,
     /// The Shapley-Shubik index of all electors who are not elected themselves, without their vote in the election and with it.
     pub electors_shapley_shubik: Option<[f64; 2]>,
 }
 
-/// All of one game.
+/// The power indices of one voting game.
 #[derive(Serialize)]
-pub struct WayPower {
+pub struct GamePower {
+    /// Whether coalitions were counted or sampled.
     pub method: Method,
+    /// Coleman's power to act: the share of coalitions that carry a proposal.
     pub act: Estimate,
-    /// Fewest parties that carry, and fewest that stop.
+    /// The fewest members that can carry a proposal.
     pub carry: SmallestCoalition,
+    /// The fewest members that can stop a proposal.
     pub stop: SmallestCoalition,
+    /// The indices of each group.
     pub groups: Vec<Player>,
+    /// The indices of each member, ordered by group.
     pub parties: Vec<Player>,
 }
 
-/// One of them.
+/// The smallest sufficient coalition found.
 #[derive(Serialize)]
 pub struct SmallestCoalition {
+    /// The names of its members.
     pub smallest: Vec<String>,
+    /// Whether it is proven that no smaller one exists.
     pub is_proven: bool,
 }
 
-/// A party, or all of a group who have a say.
+/// A member, or all members of a group who have a say.
 #[derive(Serialize)]
 pub struct Player {
+    /// The group's name.
     pub group: String,
+    /// The member's name; `None` for a whole group.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub party: Option<String>,
+    /// Whether the player can carry a proposal alone.
     pub carries_alone: bool,
+    /// Whether the player can stop a proposal alone.
     pub stops_alone: bool,
+    /// The player's power indices.
     #[serde(flatten)]
     pub indices: Indices,
 }
 
-/// In the order of the file, the cheapest first.
-pub fn of(scenario: &Scenario) -> Vec<WholeWay> {
+/// Computes the power over every route, in the order of the file and then by cost.
+pub(super) fn all_routes(scenario: &Scenario) -> Vec<RoutePower> {
     let procedures = control::procedures(scenario);
     // Kinds and sizes often share a game, and a large one takes seconds.
     let mut known: Vec<(&Control, PowerTable)> = Vec::new();
     for control in procedures.iter().flat_map(|it| it.by_election.iter().chain([&it.control])).flatten() {
-        let twin = known.iter().find(|(other, _)| other.game == control.game);
-        known.push((control, twin.map_or_else(|| control.power(scenario), |(_, table)| table.clone())));
+        let same_game = known.iter().find(|(other, _)| other.game == control.game);
+        known.push((control, same_game.map_or_else(|| control.power(scenario), |(_, table)| table.clone())));
     }
     let with_table = |control: &Result<Control, &str>| {
         known.iter().find(|(other, _)| control.as_ref().is_ok_and(|control| std::ptr::eq(*other, control)))
     };
-    let power = |control| with_table(control).map(|(control, table)| named(scenario, control, table));
-    let ways = procedures.iter().map(|procedure| {
+    let power = |control| with_table(control).map(|(control, table)| game_power(scenario, control, table));
+    let routes = procedures.iter().map(|procedure| {
         let Procedure { kind, band, own, proposer, stages, notes, control, by_election, .. } = procedure;
         let kind = &scenario.kinds[kind.idx()];
-        WholeWay {
+        RoutePower {
             kind: kind.name.clone(),
             cost: *band,
             team: own.map(|body| scenario.bodies[body.idx()].name.clone()),
-            proposer: proposer.map(|party| name(scenario, party)),
+            proposer: proposer.map(|party| member_name(scenario, party)),
             stages: stages.iter().map(|stage| kind.route[stage.idx()].name.clone()).collect(),
             notes: notes.clone(),
             in_words: story::control::sentences(scenario, procedure),
             power: power(control),
             no_power_because: control.as_ref().err().copied(),
-            election: by_election.as_ref().filter(|electing| electing.is_ok() || control.is_ok()).map(|electing| Franchise {
+            election: by_election.as_ref().filter(|electing| electing.is_ok() || control.is_ok()).map(|electing| ElectionPower {
                 in_words: story::control::told(scenario, electing),
                 power: power(electing),
                 electors_shapley_shubik: with_table(control)
                     .zip(with_table(electing))
-                    .map(|both| electors(scenario, both.into())),
+                    .map(|both| elector_power(scenario, both.into())),
             }),
         }
     });
-    ways.collect()
+    routes.collect()
 }
 
-/// See [`Franchise::electors_shapley_shubik`].
-fn electors(scenario: &Scenario, games: [&(&Control, PowerTable); 2]) -> [f64; 2] {
+/// See [`ElectionPower::electors_shapley_shubik`].
+fn elector_power(scenario: &Scenario, games: [&(&Control, PowerTable); 2]) -> [f64; 2] {
     let [sitting, electing] = games.map(|(control, _)| &control.bodies);
     let elected = || sitting.iter().filter_map(|(body, holders)| Some((scenario.bodies[body.idx()].elected?.by, holders)));
     let only_elects = |party: &PartyId| {
@@ -116,9 +138,9 @@ fn electors(scenario: &Scenario, games: [&(&Control, PowerTable); 2]) -> [f64; 2
     })
 }
 
-fn named(scenario: &Scenario, control: &Control, table: &PowerTable) -> WayPower {
+fn game_power(scenario: &Scenario, control: &Control, table: &PowerTable) -> GamePower {
     let smallest = |can: &Coalitions| SmallestCoalition {
-        smallest: can.smallest.iter().map(|party| name(scenario, *party)).collect(),
+        smallest: can.smallest.iter().map(|party| member_name(scenario, *party)).collect(),
         is_proven: can.is_proven,
     };
     let player = |group: usize, party: Option<PartyId>, indices: Indices| {
@@ -126,7 +148,7 @@ fn named(scenario: &Scenario, control: &Control, table: &PowerTable) -> WayPower
             |can: &Coalitions| party.map_or(can.groups.contains(&group), |party| can.parties.binary_search(&party).is_ok());
         Player {
             group: scenario.groups[group].name.clone(),
-            party: party.map(|party| name(scenario, party)),
+            party: party.map(|party| member_name(scenario, party)),
             carries_alone: is_enough(&control.carry),
             stops_alone: is_enough(&control.stop),
             indices,
@@ -135,7 +157,7 @@ fn named(scenario: &Scenario, control: &Control, table: &PowerTable) -> WayPower
     let mut groups = control.groups(scenario);
     groups.dedup();
     let parties = control.game.parties().iter().zip(&table.parties);
-    WayPower {
+    GamePower {
         method: table.method,
         act: table.act,
         carry: smallest(&control.carry),
@@ -145,14 +167,14 @@ fn named(scenario: &Scenario, control: &Control, table: &PowerTable) -> WayPower
     }
 }
 
-fn name(scenario: &Scenario, party: PartyId) -> String {
+fn member_name(scenario: &Scenario, party: PartyId) -> String {
     let group = &scenario.groups[scenario.group_of(party)];
     group.name_of(group.place_of(party))
 }
 
 impl Player {
-    /// In the order of the columns.
-    pub fn estimates(&self) -> [Option<Estimate>; 5] {
+    /// Returns the indices in the order of the table columns.
+    pub(crate) fn estimates(&self) -> [Option<Estimate>; 5] {
         let Indices { banzhaf_absolute, banzhaf, shapley_shubik, coleman_prevent, coleman_initiate } = self.indices;
         [Some(banzhaf_absolute), banzhaf, Some(shapley_shubik), coleman_prevent, coleman_initiate]
     }

@@ -44,7 +44,7 @@ pub struct Group {
     pub seats: std::ops::Range<usize>,
 }
 
-/// See the module.
+/// The seats, weights and power indices of one voting body. Serialises to the output of `power --weights --json`.
 pub struct Sheet {
     /// One per seat.
     pub names: Vec<String>,
@@ -105,9 +105,7 @@ impl Sheet {
 
     /// What the seats of a group have together: shares of weight, of swings and of orders; `None` where that is not known.
     pub fn together(&self, group: &Group) -> [Option<f64>; 3] {
-        let sum = |share: &dyn Fn(usize) -> Option<f64>| {
-            group.seats.clone().map(share).collect::<Option<Vec<f64>>>().map(|all| all.iter().sum())
-        };
+        let sum = |share: &dyn Fn(usize) -> Option<f64>| group.seats.clone().map(share).sum();
         let shapley = |seat: usize| Some(self.power.shapley.index[seat].value);
         [sum(&|seat| self.share(seat)), sum(&|seat| self.banzhaf(seat)), sum(&shapley)]
     }
@@ -116,8 +114,7 @@ impl Sheet {
     pub fn margin(&self) -> Option<f64> {
         let widest = |shares: &[Estimate]| shares.iter().map(|share| (share.high - share.low) / 2.0).fold(0.0, f64::max);
         let banzhaf = self.power.banzhaf.normalised.as_deref().map_or(0.0, widest);
-        let sampled = self.draws().is_some();
-        sampled.then(|| banzhaf.max(widest(&self.power.shapley.index)))
+        self.draws().map(|_| banzhaf.max(widest(&self.power.shapley.index)))
     }
 
     /// How many coalitions and orders were drawn; `None` for either where it was counted. `None` where both were.
@@ -162,22 +159,17 @@ impl Sheet {
     pub fn quota(&self) -> Option<String> {
         let Form::Weights(game) = &self.body.form else { return None };
         let quotas = game.quotas();
-        let votes = |weight| match &self.unit {
+        (quotas.first() == quotas.last()).then(|| match &self.unit {
             Unit::Lots { quota, places, .. } => decimal(quota.clone(), *places),
-            Unit::Millionths | Unit::Parts(_) => self.votes(weight),
-        };
-        (quotas.first() == quotas.last()).then(|| votes(quotas[0]))
+            Unit::Millionths | Unit::Parts(_) => self.votes(quotas[0]),
+        })
     }
 
     /// Weight in votes, exactly.
     pub fn votes(&self, weight: u128) -> String {
         match &self.unit {
             Unit::Lots { votes, places, .. } => decimal(votes * weight, *places),
-            Unit::Millionths => {
-                let one = u128::from(Weight::ONE.0);
-                let text = format!("{}.{:06}", weight / one, weight % one);
-                text.trim_end_matches('0').trim_end_matches('.').to_owned()
-            }
+            Unit::Millionths => decimal(weight.into(), 6),
             Unit::Parts(per_vote) => format::plain(weight as f64 / per_vote, 6),
         }
     }
@@ -191,6 +183,6 @@ impl Sheet {
 }
 
 /// Formats digits of which the last `places` are decimals.
-pub(super) fn decimal(digits: BigUint, places: u32) -> String {
+pub(crate) fn decimal(digits: BigUint, places: u32) -> String {
     TokenAmount::from_parts(digits, places).to_string()
 }

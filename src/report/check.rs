@@ -1,0 +1,122 @@
+//! Reports of `folkmoot check`: a valid scenario's warnings and size, and its parameters that have no effect.
+
+use crate::error::Error;
+use crate::experiment::counterfactual;
+use crate::experiment::dead::{Baseline, Liveness, Variation, vary_all};
+use crate::scenario::{Problem, Scenario, Severity};
+use serde::{Serialize, Serializer};
+use std::sync::atomic::{AtomicBool, Ordering};
+
+/// The warnings about a valid scenario, and estimates of what one run needs.
+#[derive(Serialize)]
+pub struct CheckReport {
+    /// The scenario's name.
+    pub name: String,
+    /// Drafting flaws and other warnings.
+    #[serde(serialize_with = "problems")]
+    pub warnings: Vec<Problem>,
+    /// Remarks that need no action.
+    #[serde(serialize_with = "problems")]
+    pub notes: Vec<Problem>,
+    /// Paths of the stages whose participation the pilot runs could not measure.
+    pub untried: Vec<String>,
+    /// Number of members.
+    pub parties: u64,
+    /// Expected number of proposals in a run, rounded.
+    pub proposals: f64,
+    /// Number of ticks in a run.
+    pub ticks: u32,
+    /// Number of reporting dates.
+    pub dates: u32,
+    /// Estimated memory of a run.
+    pub bytes: f64,
+    /// Each cell's name and its work as a share of its capacity, if every proposal were approved.
+    #[serde(serialize_with = "super::json::serialize_pairs")]
+    pub loads: Vec<(String, f64)>,
+    /// Months until the money runs out, if every proposal were approved; `None` if it never does.
+    pub runway_months: Option<f64>,
+    /// The scenario with every default filled in, if requested.
+    pub resolved: Option<String>,
+}
+
+impl CheckReport {
+    /// Completes the check of a scenario. The first three arguments are the result of [`Scenario::review`].
+    ///
+    /// # Errors
+    /// If the scenario is invalid without the rule that its question is about.
+    pub fn new(scenario: &Scenario, problems: &[Problem], untried: Vec<String>, with_resolved: bool) -> Result<Self, Error> {
+        counterfactual(scenario)?;
+        let outlook = scenario.outlook();
+        let (warnings, notes) = problems.iter().cloned().partition(|problem| problem.severity == Severity::Warning);
+        Ok(CheckReport {
+            name: scenario.name.clone(),
+            warnings,
+            notes,
+            untried,
+            parties: scenario.demand.parties,
+            proposals: scenario.demand.proposals().round(),
+            ticks: scenario.horizon.0,
+            dates: scenario.demand.dates,
+            bytes: scenario.demand.bytes().round(),
+            loads: scenario.cells.iter().map(|cell| cell.name.clone()).zip(outlook.loads).collect(),
+            runway_months: outlook.runway_months,
+            resolved: with_resolved.then(|| scenario.resolved.clone()),
+        })
+    }
+}
+
+fn problems<S: Serializer>(problems: &[Problem], serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.collect_seq(problems.iter().map(Problem::json))
+}
+
+/// The result of varying each parameter of a scenario in turn, with common random numbers.
+#[derive(Default, Serialize)]
+pub struct InertParametersReport {
+    /// The scenario's name.
+    pub name: String,
+    /// Number of runs for each value.
+    pub replicates: u64,
+    /// Number of parameters that affect a metric.
+    pub moved: usize,
+    /// Parameters that affect no metric.
+    pub dead: Vec<Parameter>,
+    /// Parameters for which the scenario rejects every other value.
+    pub refused: Vec<Parameter>,
+    /// Parameters for which a run failed.
+    pub failed: Vec<Parameter>,
+}
+
+/// A parameter that was not shown to affect a metric.
+#[derive(Serialize)]
+pub struct Parameter {
+    /// Its dotted path.
+    pub path: String,
+    /// Its value in the scenario, as TOML.
+    pub value: String,
+    /// The other values that were run or, if none could be, rejected.
+    pub tried: Vec<String>,
+    /// Why a run failed, if one did.
+    #[serde(skip)]
+    pub failure: Option<String>,
+}
+
+impl InertParametersReport {
+    /// Varies every parameter of the scenario `name`, whose unchanged runs are `baseline`. Returns `None` if stopped.
+    ///
+    /// # Errors
+    /// If the threads cannot be started.
+    pub fn new(name: &str, baseline: &Baseline, threads: usize, stop: &AtomicBool) -> Result<Option<Self>, Error> {
+        let mut report = InertParametersReport { name: name.to_owned(), replicates: baseline.replicates(), ..Self::default() };
+        for Variation { knob, tried, verdict } in vary_all(baseline, threads, stop)? {
+            let tried = if tried.is_empty() { knob.others } else { tried };
+            let parameter = |failure| Parameter { path: knob.path, value: knob.found, tried, failure };
+            match verdict {
+                Liveness::Moved(_) => report.moved += 1,
+                Liveness::Still => report.dead.push(parameter(None)),
+                Liveness::Refused => report.refused.push(parameter(None)),
+                Liveness::Failed(note) => report.failed.push(parameter(Some(note))),
+            }
+        }
+        Ok((!stop.load(Ordering::Relaxed)).then_some(report))
+    }
+}

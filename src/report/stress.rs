@@ -1,0 +1,75 @@
+//! Reports of `folkmoot stress`: attacks and mitigations, or the outcome of a file of limits.
+
+use crate::runs::MODEL_VERSION;
+use crate::scenario::Scenario;
+use crate::stress::{self, Gate, Halt, Holes, Lab, Remedies, Ruling, StageBound, Terms};
+use serde::Serialize;
+
+/// The settings of a stress test and its findings, which are [`Attacks`] or [`Limits`].
+#[derive(Serialize)]
+pub struct StressReport<F> {
+    /// The scenario's name.
+    pub scenario: String,
+    /// The scenario's seed.
+    #[serde(serialize_with = "super::json::serialize_seed")]
+    pub seed: u64,
+    /// The model version of this build.
+    pub model_version: &'static str,
+    /// The adversary's goal and means, and the size of the search.
+    pub terms: Terms,
+    /// Number of runs in total.
+    pub runs: u64,
+    /// What the search found.
+    #[serde(flatten)]
+    pub findings: F,
+}
+
+/// The findings of [`search`].
+#[derive(Serialize)]
+pub struct Attacks {
+    /// The attacks found.
+    pub attacks: Holes,
+    /// The cost of buying each stage outright.
+    pub bounds: Vec<StageBound>,
+    /// The rule changes that help most; `None` if none were tested.
+    pub remedies: Option<Remedies>,
+}
+
+/// The findings of [`check_limits`].
+#[derive(Serialize)]
+pub struct Limits {
+    /// The outcome for each limit, in the order of the file.
+    pub limits: Vec<Ruling>,
+}
+
+/// Searches for attacks and, if `test_changes` is set, for rule changes that mitigate them.
+///
+/// Calls `on_attacks` with the attacks and the number of runs so far, before the slower search for changes starts.
+///
+/// # Errors
+/// If `lab` is stopped or fails.
+pub fn search(
+    lab: &mut Lab,
+    scenario: &Scenario,
+    terms: &Terms,
+    test_changes: bool,
+    on_attacks: impl FnOnce(&Holes, u64),
+) -> Result<StressReport<Attacks>, Halt> {
+    let attacks = stress::holes(lab, scenario, terms)?;
+    on_attacks(&attacks, lab.n_runs());
+    let remedies = if test_changes { stress::remedies(lab, scenario, terms, &attacks)? } else { None };
+    Ok(report(lab.n_runs(), scenario, terms.clone(), Attacks { attacks, bounds: stress::bounds(scenario), remedies }))
+}
+
+/// Tests each limit of `gate` against the attack plan that exceeds it most often.
+///
+/// # Errors
+/// If `lab` is stopped or fails.
+pub fn check_limits(lab: &mut Lab, scenario: &Scenario, terms: &Terms, gate: &Gate) -> Result<StressReport<Limits>, Halt> {
+    let limits = gate.limits.iter().map(|limit| limit.check(lab, scenario, terms)).collect::<Result<_, _>>()?;
+    Ok(report(lab.n_runs(), scenario, terms.clone(), Limits { limits }))
+}
+
+fn report<F>(runs: u64, scenario: &Scenario, terms: Terms, findings: F) -> StressReport<F> {
+    StressReport { scenario: scenario.name.clone(), seed: scenario.seed, model_version: MODEL_VERSION, terms, runs, findings }
+}
