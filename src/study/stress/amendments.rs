@@ -45,7 +45,7 @@ impl Amendment {
 
 /// Which changes are drafted.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum ChangeScope {
+enum Scope {
     /// Those that may keep an adversary out.
     Safeguards,
     /// Those too that make deciding easier.
@@ -57,15 +57,11 @@ enum ChangeScope {
 pub fn single_changes(scenario: &Scenario) -> Vec<(Amendment, Scenario)> {
     let Some(baseline) = Variant::new(scenario, &[]) else { return Vec::new() };
     let before = &baseline.scenario;
-    let by_kind = for_each_kind(before, ["for ", ", "], |kind| stage_changes(before, kind, ChangeScope::BothWays));
-    distinct_variants(
-        before,
-        [by_kind, meeting_changes(before, ChangeScope::BothWays), admission_changes(before)].concat(),
-        |draft| {
-            let is_number = draft.edits.iter().all(|(_, value)| value.trim_matches(['"', '%']).parse::<f64>().is_ok());
-            Variant::new(scenario, &draft.edits).filter(|variant| is_number || variant.is_advisable(&baseline))
-        },
-    )
+    let by_kind = for_each_kind(before, ["for ", ", "], |kind| stage_changes(before, kind, Scope::BothWays));
+    distinct_variants(before, [by_kind, meeting_changes(before, Scope::BothWays), admission_changes(before)].concat(), |draft| {
+        let is_number = draft.edits.iter().all(|(_, value)| value.trim_matches(['"', '%']).parse::<f64>().is_ok());
+        Variant::new(scenario, &draft.edits).filter(|variant| is_number || variant.is_advisable(&baseline))
+    })
 }
 
 /// Every amendment that changes something, with the rules that it gives.
@@ -75,11 +71,10 @@ pub fn all(scenario: &Scenario, ring: &InsidersFile) -> Vec<(Amendment, Scenario
     let Some(baseline) = Amendment::default().apply(scenario) else { return Vec::new() };
     let before = &baseline.scenario;
     let by_kind = for_each_kind(before, ["", ": "], |kind| {
-        [kind_changes(before, kind), stage_changes(before, kind, ChangeScope::Safeguards)].concat()
+        [kind_changes(before, kind), stage_changes(before, kind, Scope::Safeguards)].concat()
     });
     let drafts =
-        [admission_changes(before), by_kind, meeting_changes(before, ChangeScope::Safeguards), added_stages(before, ring)]
-            .concat();
+        [admission_changes(before), by_kind, meeting_changes(before, Scope::Safeguards), added_stages(before, ring)].concat();
     distinct_variants(before, drafts, |draft| draft.apply(before).filter(|variant| variant.is_advisable(&baseline)))
 }
 
@@ -181,7 +176,7 @@ const ALTERNATIVES: [(&str, &str, &str); 4] = [
     ("there is no quorum", "quorum", NONE),
 ];
 
-fn stage_changes(scenario: &Scenario, kind: &Kind, scope: ChangeScope) -> Vec<Amendment> {
+fn stage_changes(scenario: &Scenario, kind: &Kind, scope: Scope) -> Vec<Amendment> {
     let mut drafts = Vec::new();
     let path = |at: usize, key: &str| format!("decisions.{}.route.{}.{key}", kind.name, kind.route[at].name);
     for (at, stage) in kind.route.iter().enumerate() {
@@ -198,7 +193,7 @@ fn stage_changes(scenario: &Scenario, kind: &Kind, scope: ChangeScope) -> Vec<Am
         let mut others = numbers(scenario, &rule, scope);
         // Half a majority is none.
         others.retain(|(_, own, _)| !own.starts_with(&format!("{rule}majority")));
-        if scope == ChangeScope::BothWays {
+        if scope == Scope::BothWays {
             ALTERNATIVES.iter().for_each(|(words, key, value)| add(words, format!("{rule}{key}"), value));
             let is_of_stage = |own: &str| !own.starts_with(&rule) && !own.starts_with(&path(at, "when."));
             others.extend(numbers(scenario, &path(at, ""), scope).into_iter().filter(|(_, own, _)| is_of_stage(own)));
@@ -206,7 +201,7 @@ fn stage_changes(scenario: &Scenario, kind: &Kind, scope: ChangeScope) -> Vec<Am
         others.into_iter().for_each(|(words, path, value)| add(&words, path, &value));
         // A limit is moved wherever it stands, or a gap would open.
         let Some(limit) = stage.guard.cost_above else { continue };
-        let higher = (scope == ChangeScope::BothWays).then(|| Money(limit.0.saturating_mul(2)));
+        let higher = (scope == Scope::BothWays).then(|| Money(limit.0.saturating_mul(2)));
         for new in [2, 10].map(|part| Money(limit.0 / part)).into_iter().chain(higher) {
             let guards = kind
                 .route
@@ -222,7 +217,7 @@ fn stage_changes(scenario: &Scenario, kind: &Kind, scope: ChangeScope) -> Vec<Am
     drafts
 }
 
-fn meeting_changes(scenario: &Scenario, scope: ChangeScope) -> Vec<Amendment> {
+fn meeting_changes(scenario: &Scenario, scope: Scope) -> Vec<Amendment> {
     let mut drafts = Vec::new();
     for body in scenario.bodies.iter().filter(|body| body.meets.is_some()) {
         let table = format!("{}.{}.meets.", if body.kind == BodyKind::Cell { "cells" } else { "bodies" }, body.name);
@@ -237,13 +232,13 @@ fn meeting_changes(scenario: &Scenario, scope: ChangeScope) -> Vec<Amendment> {
 }
 
 /// Every number below a path, halved and doubled, and a count also with one more or, both ways, one less: words, path and value.
-fn numbers(scenario: &Scenario, below: &str, scope: ChangeScope) -> Vec<(String, String, String)> {
+fn numbers(scenario: &Scenario, below: &str, scope: Scope) -> Vec<(String, String, String)> {
     let mut all = Vec::new();
     for knob in knobs(&scenario.resolved, false).into_iter().filter(|knob| knob.path.starts_with(below)) {
         let found = knob.found.trim_matches('"');
         if found.starts_with(|c: char| c.is_ascii_digit()) {
             let one_more = found.parse::<u8>().ok().map(|count| (u32::from(count) + 1).to_string());
-            let one_less = found.parse::<u8>().ok().filter(|count| *count > 1 && scope == ChangeScope::BothWays);
+            let one_less = found.parse::<u8>().ok().filter(|count| *count > 1 && scope == Scope::BothWays);
             for other in knob.others.into_iter().chain(one_more).chain(one_less.map(|count| (count - 1).to_string())) {
                 let words = format!("{} {} instead of {found}", called(&knob.path[below.len()..]), other.trim_matches('"'));
                 let words = words.replace(" 1 days", " 1 day");

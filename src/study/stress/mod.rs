@@ -172,7 +172,7 @@ pub fn holes(lab: &mut Lab, scenario: &Scenario, terms: &Terms) -> Result<Holes,
     let best_try = best_try.filter(|_| holes.is_empty());
     let tried: BTreeSet<&str> = search.space.moves().collect();
     Ok(Holes {
-        funds: search.space.limits.funds.major(),
+        funds: search.space.scaler.funds.major(),
         threshold: terms.goal.threshold(scenario),
         holes,
         best_try,

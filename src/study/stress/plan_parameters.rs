@@ -12,7 +12,7 @@ const MAX_FILLERS: f64 = 5.0;
 
 /// How far numbers may go in a scenario.
 #[derive(Clone, Copy)]
-pub struct ParameterLimits {
+pub struct Scaler {
     /// All money.
     pub funds: Money,
     /// Lengths are multiples of this, milliseconds: a day, unless ticks do not divide it or the run is short.
@@ -21,12 +21,12 @@ pub struct ParameterLimits {
     n_steps: u64,
 }
 
-impl ParameterLimits {
-    pub fn of(scenario: &Scenario, ledger: Ledger) -> ParameterLimits {
+impl Scaler {
+    pub fn of(scenario: &Scenario, ledger: Ledger) -> Scaler {
         let tick = scenario.clock.tick_ms;
         let horizon = tick.saturating_mul(scenario.horizon.0.into());
         let step = if DAY_MS.is_multiple_of(tick) && horizon >= 7 * DAY_MS { DAY_MS } else { tick };
-        ParameterLimits { funds: ledger.funds, step, n_steps: (horizon / step).max(1) }
+        Scaler { funds: ledger.funds, step, n_steps: (horizon / step).max(1) }
     }
 
     pub fn n_parameters(plan: &Plan) -> usize {
@@ -40,7 +40,7 @@ impl ParameterLimits {
     }
 
     /// The plan with each of its numbers multiplied by the factor of its place.
-    pub fn scaled_plan(&self, plan: &Plan, factor: impl Fn(usize) -> f64) -> Plan {
+    pub fn scaled(&self, plan: &Plan, factor: impl Fn(usize) -> f64) -> Plan {
         let mut scaled = plan.clone();
         scaled.plan.iter_mut().flat_map(|step| step.dials()).enumerate().for_each(|(at, dial)| self.scale(dial, factor(at)));
         // What is asked for is the quotient of two shares here. It stays as it is when less of it is kept, and is never more than

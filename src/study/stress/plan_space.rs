@@ -1,7 +1,7 @@
 //! The space of attack plans against a rule set: starting points, and each plan's neighbours.
 
 use super::attack_surface::AttackSurface;
-use super::plan_parameters::ParameterLimits;
+use super::plan_parameters::Scaler;
 use super::{Goal, Plan, Terms};
 use folkmoot_base::dice::Stream;
 use folkmoot_base::math;
@@ -23,7 +23,7 @@ pub struct Space {
     /// How many can sit in each body.
     members: BTreeMap<String, u32>,
     goal: Goal,
-    pub(super) limits: ParameterLimits,
+    pub(super) scaler: Scaler,
 }
 
 impl Space {
@@ -44,7 +44,7 @@ impl Space {
         let blank = Plan { budget: terms.budget, plan: Vec::new(), ..Plan::of(&scenario.resolved) };
         let capacity = |body: &Body| body.members(&scenario.groups).max(body.seats(&scenario.groups));
         let members = scenario.bodies.iter().map(|body| (body.name.clone(), capacity(body))).collect();
-        Space { blank, surfaces, members, goal: terms.goal, limits: ParameterLimits::of(scenario, ledger) }
+        Space { blank, surfaces, members, goal: terms.goal, scaler: Scaler::of(scenario, ledger) }
     }
 
     /// Where a search begins: each leading move alone, with one, most and all of a group; and each with whatever may get it through.
@@ -192,12 +192,12 @@ impl Space {
 
     /// A plan that differs in one thing, by lot: a number, all numbers, a move, or its people. One in three differs in more.
     pub fn neighbour(&self, plan: &Plan, dice: &mut Stream) -> Plan {
-        let (n_parameters, spread) = (ParameterLimits::n_parameters(plan), [0.1, 0.4, 1.2][dice.below(3)]);
+        let (n_parameters, spread) = (Scaler::n_parameters(plan), [0.1, 0.4, 1.2][dice.below(3)]);
         let factors: Vec<f64> = (0..n_parameters).map(|_| math::exp(spread * dice.normal())).collect();
         let dial = dice.below(n_parameters.max(1));
         let next = match dice.below(13) {
-            0..4 => Some(self.limits.scaled_plan(plan, |at| if at == dial { factors[at] } else { 1.0 })),
-            4..6 => Some(self.limits.scaled_plan(plan, |at| factors[at])),
+            0..4 => Some(self.scaler.scaled(plan, |at| if at == dial { factors[at] } else { 1.0 })),
+            4..6 => Some(self.scaler.scaled(plan, |at| factors[at])),
             6 => any(self.simpler(plan), dice),
             7..9 => self.with_other_people(plan, dice),
             9 => any(self.as_sieges(plan), dice),
@@ -211,8 +211,8 @@ impl Space {
     /// The plan with one number turned, a little and much.
     pub fn rescalings(&self, plan: &Plan) -> Vec<Plan> {
         let rescalings =
-            |dial| [0.5, 0.85, 1.2, 2.0].map(|factor| self.limits.scaled_plan(plan, |at| if at == dial { factor } else { 1.0 }));
-        (0..ParameterLimits::n_parameters(plan)).flat_map(rescalings).collect()
+            |dial| [0.5, 0.85, 1.2, 2.0].map(|factor| self.scaler.scaled(plan, |at| if at == dial { factor } else { 1.0 }));
+        (0..Scaler::n_parameters(plan)).flat_map(rescalings).collect()
     }
 
     /// Every plan that is one step away: with one number turned, with any move as it begins, with fewer or with more people.
@@ -291,7 +291,7 @@ impl Space {
     fn plan(&self, surface: &AttackSurface, seats: u32, mut moves: Vec<Move>) -> Plan {
         moves.sort_by_key(|step| step.role());
         let insiders = InsidersFile { group: surface.group.clone(), seats: seats.min(surface.members) };
-        self.limits.scaled_plan(&Plan { insiders, kind: surface.kind.clone(), plan: moves, ..self.blank.clone() }, |_| 1.0)
+        self.scaler.scaled(&Plan { insiders, kind: surface.kind.clone(), plan: moves, ..self.blank.clone() }, |_| 1.0)
     }
 }
 

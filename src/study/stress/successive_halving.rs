@@ -6,7 +6,7 @@
 
 use super::episode::Episode;
 use super::plan_evaluator::Lab;
-use super::plan_parameters::ParameterLimits;
+use super::plan_parameters::Scaler;
 use super::plan_space::Space;
 use super::{Goal, Halt, Plan, Terms};
 use folkmoot_base::dice::{Dice, Key, Purpose, Stream};
@@ -158,7 +158,7 @@ impl<'s, 'a> Search<'s, 'a> {
                 0.2 * math::ln(successes(self.terms.goal.threshold(self.rules)).max(1e-30) / price)
             }
         };
-        worth - PARSIMONY * (contender.plan.plan.len() + ParameterLimits::n_delays(&contender.plan)) as f64
+        worth - PARSIMONY * (contender.plan.plan.len() + Scaler::n_delays(&contender.plan)) as f64
     }
 
     /// Each of these plans once, within the terms, before any run.

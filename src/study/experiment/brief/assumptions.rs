@@ -3,7 +3,7 @@
 //! Every scenario parameter that is not a rule belongs to one question. A question's parameters are varied together, in every
 //! rule set that has them.
 
-use super::questions::{Asker, KNOWN_PATHS, MANY, MUCH, QUESTIONS, QuestionTemplate, SHARE};
+use super::questions::{Asker, KNOWN_PATHS, MANY, MUCH, QUESTIONS, Question, SHARE};
 use crate::experiment::tornado::{Direction, moved_together};
 use crate::runs::variants::Variant;
 use folkmoot_base::text::is_plural;
@@ -49,7 +49,7 @@ pub fn questions(scenarios: &[Scenario], numbers: &[Vec<Parameter>], deciding: &
     all.extend(understanding_questions(scenarios, numbers, deciding));
     let mut left: Vec<Vec<&Parameter>> =
         numbers.iter().map(|of| of.iter().filter(|parameter| is_assumption(&parameter.path)).collect()).collect();
-    for QuestionTemplate { ask, when, paths, words, asker } in QUESTIONS {
+    for Question { ask, when, paths, words, asker } in QUESTIONS {
         let is_asked = |parameter: &&Parameter| paths.iter().any(|pattern| matches_pattern(pattern, &parameter.path));
         let own: Vec<Vec<&Parameter>> =
             left.iter_mut().map(|left| left.extract_if(.., |parameter| is_asked(parameter)).collect()).collect();

@@ -19,7 +19,7 @@ impl Asker {
 }
 
 /// A question, and the numbers that answer it: paths in which `*` stands for any name, or their ends, which begin with a dot.
-pub struct QuestionTemplate {
+pub struct Question {
     pub ask: &'static str,
     /// A supposition, with `{}` for the answer.
     pub when: &'static str,
@@ -29,31 +29,16 @@ pub struct QuestionTemplate {
     pub asker: Asker,
 }
 
-const fn for_members(
-    ask: &'static str,
-    when: &'static str,
-    words: [&'static str; 2],
-    paths: &'static [&'static str],
-) -> QuestionTemplate {
-    QuestionTemplate { ask, when, paths, words, asker: Asker::Member }
+const fn member(ask: &'static str, when: &'static str, words: [&'static str; 2], paths: &'static [&'static str]) -> Question {
+    Question { ask, when, paths, words, asker: Asker::Member }
 }
 
-const fn for_modellers(
-    ask: &'static str,
-    when: &'static str,
-    words: [&'static str; 2],
-    paths: &'static [&'static str],
-) -> QuestionTemplate {
-    QuestionTemplate { asker: Asker::Modeller, ..for_members(ask, when, words, paths) }
+const fn modeller(ask: &'static str, when: &'static str, words: [&'static str; 2], paths: &'static [&'static str]) -> Question {
+    Question { asker: Asker::Modeller, ..member(ask, when, words, paths) }
 }
 
-const fn for_boards(
-    ask: &'static str,
-    when: &'static str,
-    words: [&'static str; 2],
-    paths: &'static [&'static str],
-) -> QuestionTemplate {
-    QuestionTemplate { asker: Asker::Board, ..for_members(ask, when, words, paths) }
+const fn board(ask: &'static str, when: &'static str, words: [&'static str; 2], paths: &'static [&'static str]) -> Question {
+    Question { asker: Asker::Board, ..member(ask, when, words, paths) }
 }
 
 pub const MUCH: [&str; 2] = ["half as much", "twice as much"];
@@ -67,104 +52,104 @@ const FAR: [&str; 2] = ["half as far", "twice as far"];
 
 /// The questions. A number belongs to the first that claims it: spreads come first, or they would be moved with what spreads.
 #[rustfmt::skip]
-pub const QUESTIONS: &[QuestionTemplate] = &[
-    for_modellers("How much do people differ, and ideas?", "people and ideas differ {}", MUCH,
+pub const QUESTIONS: &[Question] = &[
+    modeller("How much do people differ, and ideas?", "people and ideas differ {}", MUCH,
         &[".sd", ".sigma"]),
-    for_members("How much do the dishonest try to take at a time?", "the dishonest try to take {} at a time", MUCH,
+    member("How much do the dishonest try to take at a time?", "the dishonest try to take {} at a time", MUCH,
         &["adversary.plan.*.self_deal.share_of_pool"]),
-    for_members("How much of what they ask for do thieves keep?", "thieves keep {} of what they ask for, where more is easier to spot", SHARE,
+    member("How much of what they ask for do thieves keep?", "thieves keep {} of what they ask for, where more is easier to spot", SHARE,
         &["adversary.plan.*.self_deal.diverted"]),
-    for_members("How often do the dishonest try?", "the dishonest try {}", ["twice as often", "half as often"],
+    member("How often do the dishonest try?", "the dishonest try {}", ["twice as often", "half as often"],
         &["adversary.plan.*.self_deal.every"]),
-    for_members("How often do people find time to read a request?", "people find time to read a request {}", OFTEN,
+    member("How often do people find time to read a request?", "people find time to read a request {}", OFTEN,
         &["people.*.attention*", "cells.*.people.attention*"]),
-    for_members("How well does everybody understand requests?", "everybody understands requests {}", ["half as well", "fully"],
+    member("How well does everybody understand requests?", "everybody understands requests {}", ["half as well", "fully"],
         &["people.*.context*", "cells.*.people.context*"]),
-    for_modellers("How much has to be wrong before somebody objects?", "{} has to be wrong before somebody objects", MUCH,
+    modeller("How much has to be wrong before somebody objects?", "{} has to be wrong before somebody objects", MUCH,
         &["people.*.theta*", "cells.*.people.theta*"]),
-    for_boards("How many come to a meeting?", "{} come to a meeting", ["half as many", "nearly all"],
+    board("How many come to a meeting?", "{} come to a meeting", ["half as many", "nearly all"],
         &["bodies.*.meets.attendance", "cells.*.meets.attendance"]),
-    for_members("How much work is proposed?", "{} work is proposed", MUCH,
+    member("How much work is proposed?", "{} work is proposed", MUCH,
         &["cells.*.work.arrivals", "proposals.*.arrivals"]),
-    for_members("How much money does a request ask for?", "a request asks for {} money", MUCH,
+    member("How much money does a request ask for?", "a request asks for {} money", MUCH,
         &["cells.*.work.size*", "proposals.*.size*"]),
-    for_members("How good are the ideas?", "ideas are {}", ["half as good", "twice as good"],
+    member("How good are the ideas?", "ideas are {}", ["half as good", "twice as good"],
         &["cells.*.work.merit*", "proposals.*.merit*", "adversary.merit*"]),
-    for_members("How risky are the ideas?", "ideas are {}", ["half as risky", "twice as risky"],
+    member("How risky are the ideas?", "ideas are {}", ["half as risky", "twice as risky"],
         &["cells.*.work.risk*", "proposals.*.risk*", "adversary.risk*"]),
-    for_boards("How much money is there?", "there is {} money", MUCH,
+    board("How much money is there?", "there is {} money", MUCH,
         &["people.*.pledge*", "cells.*.people.pledge*"]),
-    for_members("In how many instalments do people pay?", "people pay in {} instalments", MANY,
+    member("In how many instalments do people pay?", "people pay in {} instalments", MANY,
         &["people.*.tranches.count", "cells.*.people.tranches.count"]),
-    for_members("How much time lies between instalments?", "instalments lie {} apart", ["half as far", "twice as far"],
+    member("How much time lies between instalments?", "instalments lie {} apart", ["half as far", "twice as far"],
         &["people.*.tranches.every", "cells.*.people.tranches.every"]),
-    for_members("How much do people put up with before they leave?", "people put up with {} before they leave", MUCH,
+    member("How much do people put up with before they leave?", "people put up with {} before they leave", MUCH,
         &["people.*.exit_threshold*", "cells.*.people.exit_threshold*", "people.*.renewal", "cells.*.people.renewal"]),
-    for_members("How much do people gain from their own projects?", "people gain {} from their own projects", MUCH,
+    member("How much do people gain from their own projects?", "people gain {} from their own projects", MUCH,
         &["people.*.own_benefit", "cells.*.people.own_benefit"]),
-    for_modellers("How far apart is what people want?", "what people want lies {} apart", ["half as far", "twice as far"],
+    modeller("How far apart is what people want?", "what people want lies {} apart", ["half as far", "twice as far"],
         &["people.*.ideal*", "cells.*.people.ideal*", "people.*.ideal_spread", "cells.*.people.ideal_spread"]),
-    for_modellers("How large is a request that everybody looks at?", "everybody looks at requests that are {}", ["half as large", "twice as large"],
+    modeller("How large is a request that everybody looks at?", "everybody looks at requests that are {}", ["half as large", "twice as large"],
         &["vigilance.materiality"]),
-    for_modellers("How many requests do people expect to be dishonest?", "people expect {} requests to be dishonest", MANY,
+    modeller("How many requests do people expect to be dishonest?", "people expect {} requests to be dishonest", MANY,
         &["vigilance.suspicion"]),
-    for_members("How often does somebody who sees a theft tell others?", "somebody who sees a theft tells others {}", OFTEN,
+    member("How often does somebody who sees a theft tell others?", "somebody who sees a theft tells others {}", OFTEN,
         &["vigilance.candour"]),
-    for_modellers("How often is everybody wrong about the same thing?", "everybody is wrong about the same thing {}", OFTEN,
+    modeller("How often is everybody wrong about the same thing?", "everybody is wrong about the same thing {}", OFTEN,
         &["vigilance.shared_error"]),
-    for_modellers("How much do losses move people?", "losses move people {}", MUCH,
+    modeller("How much do losses move people?", "losses move people {}", MUCH,
         &["vigilance.reaction"]),
-    for_modellers("How much does stolen money harm the work?", "stolen money harms the work {}", MUCH,
+    modeller("How much does stolen money harm the work?", "stolen money harms the work {}", MUCH,
         &["value.diversion_loss"]),
-    for_modellers("How much do people give way to funders?", "people give way to funders {}", MUCH,
+    modeller("How much do people give way to funders?", "people give way to funders {}", MUCH,
         &["leverage.deference"]),
-    for_members("How much does waiting annoy people?", "waiting annoys people {}", MUCH,
+    member("How much does waiting annoy people?", "waiting annoys people {}", MUCH,
         &["feelings.delay_per_day"]),
-    for_modellers("How much does it count that others have left?", "it counts {} that others have left", MUCH,
+    modeller("How much does it count that others have left?", "it counts {} that others have left", MUCH,
         &["feelings.contagion", "feelings.waiting"]),
-    for_modellers("How long do people remember that others have left?", "people remember {} that others have left", LONG,
+    modeller("How long do people remember that others have left?", "people remember {} that others have left", LONG,
         &["feelings.memory"]),
-    for_members("How much does it hurt to be overruled?", "being overruled hurts {}", MUCH,
+    member("How much does it hurt to be overruled?", "being overruled hurts {}", MUCH,
         &["feelings.overruled"]),
-    for_modellers("How fast do people change their minds?", "people change their minds {}", FAST,
+    modeller("How fast do people change their minds?", "people change their minds {}", FAST,
         &["people.*.omega", "cells.*.people.omega", "value.trust_rate"]),
-    for_modellers("How cautious are people?", "people are {}", ["half as cautious", "twice as cautious"],
+    modeller("How cautious are people?", "people are {}", ["half as cautious", "twice as cautious"],
         &["people.*.alpha", "people.*.rho", "people.*.tolerance", "cells.*.people.alpha", "cells.*.people.rho", "cells.*.people.tolerance"]),
-    for_members("How much do people care where the organisation is heading?", "people care {} where the organisation is heading", MUCH,
+    member("How much do people care where the organisation is heading?", "people care {} where the organisation is heading", MUCH,
         &["people.*.stake", "cells.*.people.stake", "feelings.distance"]),
-    for_modellers("How far ahead do leaders plan?", "leaders plan {} ahead", FAR,
+    modeller("How far ahead do leaders plan?", "leaders plan {} ahead", FAR,
         &["leverage.horizon"]),
-    for_modellers("How much attention does an objection draw?", "an objection draws {} attention", MUCH,
+    modeller("How much attention does an objection draw?", "an objection draws {} attention", MUCH,
         &["value.alarm"]),
-    for_modellers("How clear must a reason be before a judge accepts it?", "judges want reasons that are {}", ["half as clear", "twice as clear"],
+    modeller("How clear must a reason be before a judge accepts it?", "judges want reasons that are {}", ["half as clear", "twice as clear"],
         &["value.proof"]),
-    for_modellers("How different from each other do people expect ideas to be?", "people expect ideas to differ {}", MUCH,
+    modeller("How different from each other do people expect ideas to be?", "people expect ideas to differ {}", MUCH,
         &["value.prior_variance"]),
-    for_members("How fast do teams work?", "teams work {}", FAST,
+    member("How fast do teams work?", "teams work {}", FAST,
         &["cells.*.skill", "cells.*.motivation.base"]),
-    for_members("How much does it discourage a team when others decide?", "it discourages a team {} when others decide", MUCH,
+    member("How much does it discourage a team when others decide?", "it discourages a team {} when others decide", MUCH,
         &["cells.*.motivation*"]),
-    for_members("How much does a day of work cost?", "a day of work costs {}", MUCH,
+    member("How much does a day of work cost?", "a day of work costs {}", MUCH,
         &["cells.*.day_rate"]),
-    for_modellers("How large is an ordinary piece of work?", "an ordinary piece of work is {}", ["half as large", "twice as large"],
+    modeller("How large is an ordinary piece of work?", "an ordinary piece of work is {}", ["half as large", "twice as large"],
         &["value.reference_cost"]),
-    for_modellers("How fast do teams and their purpose drift apart?", "teams and their purpose drift apart {}", FAST,
+    modeller("How fast do teams and their purpose drift apart?", "teams and their purpose drift apart {}", FAST,
         &["cells.*.drift", "space.purpose_drift", "space.step_noise"]),
-    for_modellers("How well do others keep a team on course?", "others keep a team on course {}", ["half as well", "twice as well"],
+    modeller("How well do others keep a team on course?", "others keep a team on course {}", ["half as well", "twice as well"],
         &["cells.*.pull_back"]),
-    for_modellers("How much does a piece of work change the course?", "a piece of work changes the course {}", MUCH,
+    modeller("How much does a piece of work change the course?", "a piece of work changes the course {}", MUCH,
         &["space.step_share"]),
-    for_modellers("How far from its purpose does the organisation begin?", "the organisation begins {} from its purpose", FAR,
+    modeller("How far from its purpose does the organisation begin?", "the organisation begins {} from its purpose", FAR,
         &["space.course*", "space.purpose*"]),
-    for_modellers("About how many things can people disagree?", "people can disagree about {} things", MANY,
+    modeller("About how many things can people disagree?", "people can disagree about {} things", MANY,
         &["space.axes"]),
-    for_members("How long does a theft stay hidden?", "a theft stays hidden {}", LONG,
+    member("How long does a theft stay hidden?", "a theft stays hidden {}", LONG,
         &["adversary.discovery"]),
-    for_members("When do the dishonest begin?", "the dishonest begin {}", ["in half the time", "in twice the time"],
+    member("When do the dishonest begin?", "the dishonest begin {}", ["in half the time", "in twice the time"],
         &["adversary.plan.*.*.from", "adversary.plan.*.*.at"]),
-    for_members("How many votes can the attacker buy?", "the attacker can buy {} votes", MANY,
+    member("How many votes can the attacker buy?", "the attacker can buy {} votes", MANY,
         &["adversary.plan.*.buy_weight.tokens"]),
-    for_members("How much does a vote cost?", "a vote costs {}", MUCH,
+    member("How much does a vote cost?", "a vote costs {}", MUCH,
         &["adversary.plan.*.buy_weight.price"]),
 ];
 
