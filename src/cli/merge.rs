@@ -48,8 +48,7 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
         plan => plan?,
     };
     parts.fit(&mut plan)?;
-    let first = args.folders.first().expect("the command line asks for one");
-    let out = args.out.as_ref().unwrap_or(first);
+    let out = args.out.as_ref().unwrap_or(&args.folders[0]);
     parts.refuse_as_place(out)?;
     if !is_current {
         messages::say(&format!("note: the shards are results of {}, and so is the merged folder", manifest.describe_model()));

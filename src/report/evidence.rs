@@ -143,9 +143,7 @@ pub fn bracket(unit: Option<Unit>, interval: Option<Interval>) -> String {
     match method {
         Method::ExactBound if low <= 0.0 => format!(" (up to {})", value(unit, high)),
         Method::ExactBound => format!(" (at least {})", value(unit, low)),
-        Method::Wilson | Method::T | Method::OrderStatistics | Method::Jackknife | Method::Newcombe | Method::Welch => {
-            format!(" ({} to {})", value(unit, low), value(unit, high))
-        }
+        _ => format!(" ({} to {})", value(unit, low), value(unit, high)),
     }
 }
 

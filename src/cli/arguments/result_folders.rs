@@ -55,24 +55,16 @@ pub fn write<N: AsRef<str>>(folder: &Path, files: &[(N, Vec<u8>)], force: bool) 
 
 /// Writes derived files, and reports only problems.
 pub fn write_quietly<N: AsRef<str>>(folder: &Path, files: &[(N, Vec<u8>)], force: bool) -> Option<Delivery> {
-    match leave(folder, files, force) {
-        Ok(left) => {
-            say_aside(&left.aside);
-            Some(left)
-        }
-        Err(error) => {
-            let why = match error {
-                Error::Io { source, .. } => source.to_string(),
-                Error::Refused(refusal) => format!("found {}", refusal.found),
-                Error::Picture(what) => what,
-            };
-            let (shown, copy) = (folder.display(), quoted(&folder.to_string_lossy()));
-            messages::say(&format!(
-                "warning: no tables or plots were written into {shown} ({why}); `cp -r {copy} COPY` makes a writable copy"
-            ));
-            None
-        }
-    }
+    let warn = |error| {
+        let why = match error {
+            Error::Io { source, .. } => source.to_string(),
+            Error::Refused(refusal) => format!("found {}", refusal.found),
+            Error::Picture(what) => what,
+        };
+        let hint = format!("`cp -r {} COPY` makes a writable copy", quoted(&folder.to_string_lossy()));
+        messages::say(&format!("warning: no tables or plots were written into {} ({why}); {hint}", folder.display()));
+    };
+    leave(folder, files, force).map_err(warn).ok().inspect(|delivery| say_aside(&delivery.aside))
 }
 
 /// Refuses a folder with results before anything runs, and one with a beginning that nobody asked to go on with.

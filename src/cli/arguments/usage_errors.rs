@@ -3,8 +3,8 @@
 use crate::cli::Failure;
 use clap::error::{ContextKind, ContextValue, ErrorKind};
 
-/// Verbs, and what people who look for them call them.
-const VERBS: [(&str, &str); 8] = [
+/// Commands, with other names that users may try.
+const SYNONYMS: [(&str, &str); 8] = [
     ("run", "simulate sim start exec execute go"),
     ("new", "init create example list"),
     ("check", "lint test"),
@@ -15,9 +15,9 @@ const VERBS: [(&str, &str); 8] = [
     ("compare", "diff"),
 ];
 
-/// The words for it; `verb` is the first word of the line.
+/// Converts an error of the parser; `verb` is the first word of the line.
 pub fn failure(error: &clap::Error, verb: Option<&str>) -> Failure {
-    let part = |kind: ContextKind| error.get(kind).map(told).filter(|text| !text.is_empty());
+    let part = |kind: ContextKind| error.get(kind).map(context_text).filter(|text| !text.is_empty());
     let argument = part(ContextKind::InvalidArg).unwrap_or_default();
     let help = match verb {
         Some(verb) => format!("see `folkmoot {verb} --help`"),
@@ -25,7 +25,7 @@ pub fn failure(error: &clap::Error, verb: Option<&str>) -> Failure {
     };
     let line = |found: &str, expected: &str, hint: &str| Failure::wrong("the command line", found, expected, hint);
     match error.kind() {
-        ErrorKind::InvalidSubcommand => no_verb(&part(ContextKind::InvalidSubcommand).unwrap_or_default()),
+        ErrorKind::InvalidSubcommand => unknown_command(&part(ContextKind::InvalidSubcommand).unwrap_or_default()),
         ErrorKind::UnknownArgument if argument.starts_with('-') && argument.parse::<f64>().is_ok() => {
             line(&format!("`{argument}`"), "a number of at least 0", "no option takes a negative number")
         }
@@ -55,10 +55,10 @@ pub fn failure(error: &clap::Error, verb: Option<&str>) -> Failure {
     }
 }
 
-/// The first word is no verb: it may be a file, or what another program calls the verb.
-fn no_verb(word: &str) -> Failure {
+/// Reports a first word that is no command: it may be a file, or another program's name for a command.
+fn unknown_command(word: &str) -> Failure {
     let called = word.to_lowercase();
-    let hint = match VERBS.iter().find(|(_, others)| others.split(' ').any(|other| other == called)) {
+    let hint = match SYNONYMS.iter().find(|(_, others)| others.split(' ').any(|other| other == called)) {
         _ if word.ends_with(".toml") => format!("`folkmoot run {word}` runs a scenario, `folkmoot sweep {word}` an experiment"),
         Some((verb, _)) => format!("`folkmoot {verb}` does that"),
         None => {
@@ -73,21 +73,21 @@ fn no_verb(word: &str) -> Failure {
 
 /// A value that an option does not take.
 fn value(error: &clap::Error, argument: &str, help: String) -> Failure {
-    let part = |kind: ContextKind| error.get(kind).map(told).filter(|text| !text.is_empty());
+    let part = |kind: ContextKind| error.get(kind).map(context_text).filter(|text| !text.is_empty());
     let found = part(ContextKind::InvalidValue).map_or_else(|| "none".to_owned(), |value| format!("`{value}`"));
     let source = std::error::Error::source(error).map(ToString::to_string).unwrap_or_default();
     let expected = match (part(ContextKind::ValidValue), source.strip_prefix("expected ")) {
         (Some(values), _) => format!("one of `{values}`"),
         (None, Some(expected)) => expected.to_owned(),
         (None, None) if source.contains("digit") || source.contains("number") => "a whole number".to_owned(),
-        (None, None) if source.contains("not in") => source.rsplit("not in ").next().map_or(source.clone(), in_words),
+        (None, None) if source.contains("not in") => source.rsplit("not in ").next().map_or(source.clone(), describe_range),
         (None, None) => "a value".to_owned(),
     };
     Failure::wrong(argument, &found, &expected, &help)
 }
 
 /// A range of whole numbers, `1..` or `1..=9`.
-fn in_words(range: &str) -> String {
+fn describe_range(range: &str) -> String {
     match range.split_once("..") {
         Some((low, "" | "=18446744073709551615")) => format!("a whole number from {low}"),
         Some((low, high)) => format!("a whole number from {low} to {}", high.trim_start_matches('=')),
@@ -100,7 +100,7 @@ fn usage(usage: &Option<String>, otherwise: String) -> String {
     line.map_or(otherwise, |line| format!("write `{line}`"))
 }
 
-fn told(value: &ContextValue) -> String {
+fn context_text(value: &ContextValue) -> String {
     match value {
         ContextValue::Strings(values) => values.join("`, `"),
         other => other.to_string(),

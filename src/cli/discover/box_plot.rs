@@ -7,7 +7,7 @@ use crate::tables::{Axis, Levels, scale};
 use crate::text::capital;
 use folkmoot_base::format::percent;
 
-/// Prepares the plot; `command` goes into its caption.
+/// Prepares the plot of at least one box; `command` goes into its caption.
 pub fn picture<'t>(report: &DiscoveryReport, command: &'t str) -> Picture<'t> {
     Picture {
         title: title(report),
@@ -21,20 +21,16 @@ pub fn picture<'t>(report: &DiscoveryReport, command: &'t str) -> Picture<'t> {
     }
 }
 
-/// How much more often it happens in the first box.
+/// Compares the share of cases in the first box with that of all runs.
 fn title(report: &DiscoveryReport) -> String {
     let id = &report.tables.metrics[report.condition.metric].id;
     let condition = capital(&report.condition.shown.replacen(id.as_str(), &crate::metrics::name(id), 1));
     let percent = |density: Option<f64>| density.map_or_else(|| "none".to_owned(), percent);
     let everywhere = percent(report.all.density());
-    match report.found.boxes.first() {
-        Some(found) => {
-            // Points that the search has not seen flatter nobody.
-            let held = found.held.as_ref().and_then(|held| held.inside.density());
-            format!("{condition}: {} of the runs in box 1, {everywhere} of all", percent(held.or(Some(found.step.density))))
-        }
-        None => format!("{condition}: {everywhere} of all runs, and nothing here tells where"),
-    }
+    let first = &report.found.boxes[0];
+    // The hold-out set gives the unbiased estimate.
+    let inside = first.held.as_ref().and_then(|held| held.inside.density()).or(Some(first.step.density));
+    format!("{condition}: {} of the runs in box 1, {everywhere} of all", percent(inside))
 }
 
 fn region(report: &DiscoveryReport, at: usize, found: &FinalBox) -> Region {

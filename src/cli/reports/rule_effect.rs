@@ -6,15 +6,15 @@ use crate::stats::Paired;
 use crate::story::words::joined;
 use folkmoot_base::format;
 
-/// What was done with the proposals that matter most, of which the first that has a value is told with and without the rule.
+/// The metrics of harm and their wording. The first that has a value is stated with and without the rule.
 const HARM: [(&str, &str); 2] = [
     ("harm_passed_share_adversary", "dishonest proposals are paid"),
     ("harm_passed_share_honest", "harmful honest proposals are carried out"),
 ];
 
-/// What the rule gives and costs besides: metric, what it is called where no difference can be told, factor, and the sentence
+/// The other gains and costs of the rule: metric, its name if the difference is not significant, factor, and the sentence
 /// where the metric is less and more with the rule.
-const BESIDES: [(&str, &str, f64, [&str; 2]); 4] = [
+const SIDE_EFFECTS: [(&str, &str, f64, [&str; 2]); 4] = [
     (
         "drained_share",
         "the money stolen",
@@ -39,24 +39,24 @@ const BESIDES: [(&str, &str, f64, [&str; 2]); 4] = [
     ),
 ];
 
-/// What pairs of runs say of a difference.
+/// What the paired runs show about a difference.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Sure {
+enum Significance {
     /// No pair differs.
-    Same,
-    /// It may be none.
-    Untold,
-    /// There is one; of a single pair, in that pair.
-    Real,
+    Identical,
+    /// The difference may be zero.
+    NotSignificant,
+    /// There is a difference; with a single pair, in that pair.
+    Significant,
 }
 
-fn sure(paired: &Paired) -> Sure {
+fn significance(paired: &Paired) -> Significance {
     match paired.interval {
-        Some(interval) if interval.low <= 0.0 && interval.high >= 0.0 => Sure::Untold,
-        None if paired.difference.abs() <= 0.0 => Sure::Same,
+        Some(interval) if interval.low <= 0.0 && interval.high >= 0.0 => Significance::NotSignificant,
+        None if paired.difference.abs() <= 0.0 => Significance::Identical,
         // Runs that all differ by the same have no interval, and a few of them prove nothing.
-        None if paired.p.is_some_and(|p| p > 1.0 - LEVEL) => Sure::Untold,
-        Some(_) | None => Sure::Real,
+        None if paired.p.is_some_and(|p| p > 1.0 - LEVEL) => Significance::NotSignificant,
+        Some(_) | None => Significance::Significant,
     }
 }
 
@@ -66,43 +66,43 @@ pub fn answer(rules: &[String], differences: &[(String, Paired)]) -> String {
     let rule = rules.iter().map(name).collect::<Vec<String>>().join(" and ");
     let of = |id: &str| differences.iter().find(|(metric, _)| metric == id).map(|(_, paired)| *paired);
     let harm = HARM.iter().find_map(|(id, what)| Some((*id, *what, of(id)?)));
-    let others = BESIDES.iter().filter(|besides| harm.is_none_or(|(id, ..)| id != besides.0));
+    let others = SIDE_EFFECTS.iter().filter(|besides| harm.is_none_or(|(id, ..)| id != besides.0));
     let besides: Vec<_> = others.flat_map(|besides| effects(besides, differences)).collect();
     let mut all = besides.iter().map(|(_, paired)| paired).chain(harm.iter().map(|(.., paired)| paired)).peekable();
     let Some(runs) = all.peek().map(|paired| paired.n) else { return format!("No run measures the effect of {rule}.") };
-    if all.all(|paired| sure(paired) == Sure::Same) {
+    if all.all(|paired| significance(paired) == Significance::Identical) {
         let runs = if runs == 1 { "in this one run".to_owned() } else { format!("in any of {runs} runs") };
         return format!("Removing {rule} changes neither the outcomes nor the time to a decision {runs}.");
     }
-    let mut said = Vec::new();
+    let mut sentences = Vec::new();
     if runs == 1 {
-        said.push("One run is too few for a conclusion.".to_owned());
+        sentences.push("One run is too few for a conclusion.".to_owned());
     }
-    said.extend(harm.map(|(_, what, paired)| with_and_without(&rule, what, &paired)));
-    let mut untold = Vec::new();
+    sentences.extend(harm.map(|(_, what, paired)| with_and_without(&rule, what, &paired)));
+    let mut insignificant = Vec::new();
     for ((called, factor, [less, more]), paired) in &besides {
-        match sure(paired) {
-            Sure::Real => {
+        match significance(paired) {
+            Significance::Significant => {
                 let sentence = if paired.difference < 0.0 { less } else { more };
                 let size = effect_size(factor * paired.difference.abs());
                 let told = sentence.replace('#', &size);
-                said.push(if size == "1" { told.replace("1 days", "1 day") } else { told });
+                sentences.push(if size == "1" { told.replace("1 days", "1 day") } else { told });
             }
             // Of what never happens there is nothing to say.
-            Sure::Same if paired.a.abs() <= 0.0 => {}
-            Sure::Same | Sure::Untold => untold.push(called.clone()),
+            Significance::Identical if paired.a.abs() <= 0.0 => {}
+            Significance::Identical | Significance::NotSignificant => insignificant.push(called.clone()),
         }
     }
-    if !untold.is_empty() {
-        said.push(format!("There is no significant difference in {}.", joined(&untold, "or")));
+    if !insignificant.is_empty() {
+        sentences.push(format!("There is no significant difference in {}.", joined(&insignificant, "or")));
     }
-    said.join(" ")
+    sentences.join(" ")
 }
 
 /// What a metric is called, its factor, and the sentences for less and for more.
 type Wording = (String, f64, [String; 2]);
 
-/// Returns the differences in one of [`BESIDES`] with their wording. Waits by kind of decision replace the wait over all kinds.
+/// Returns the differences in one of [`SIDE_EFFECTS`] with their wording. Waits by kind of decision replace the wait over all kinds.
 fn effects(
     &(id, called, factor, sentences): &(&str, &str, f64, [&str; 2]),
     differences: &[(String, Paired)],
@@ -113,16 +113,15 @@ fn effects(
         Some(((named(called), factor, sentences.map(named)), *paired))
     };
     let by_kind: Vec<_> = differences.iter().filter_map(of_kind).collect();
-    let overall = differences.iter().filter(|(metric, _)| metric == id && by_kind.is_empty());
-    let overall: Vec<_> =
-        overall.map(|(_, paired)| ((called.to_owned(), factor, sentences.map(str::to_owned)), *paired)).collect();
-    [by_kind, overall].concat()
+    let overall = differences.iter().filter(|(metric, _)| metric == id);
+    let overall = overall.map(|(_, paired)| ((called.to_owned(), factor, sentences.map(str::to_owned)), *paired));
+    if by_kind.is_empty() { overall.collect() } else { by_kind }
 }
 
 /// Of 100 proposals, how many without the rule and how many with it.
 fn with_and_without(rule: &str, what: &str, paired: &Paired) -> String {
     let [without, with] = [100.0 * paired.a, 100.0 * paired.b];
-    let real = sure(paired) == Sure::Real;
+    let real = significance(paired) == Significance::Significant;
     // As many digits as tell the two apart; what happens now and then is not 0.
     let places = (0..3).find(|&places| !real || format!("{without:.places$}") != format!("{with:.places$}")).unwrap_or(3);
     let shown = |number: f64| match format!("{number:.places$}") {

@@ -29,13 +29,12 @@ pub fn picture<'a>(answer: &'a Sensitivity, again: &'a str) -> Picture<'a> {
 
 /// What the first outcome that depends on anything depends on most.
 fn title(answer: &Sensitivity) -> String {
-    let has_effect = |finding: &&Dependence| finding.ranking.iter().any(|input| finding.told(*input).is_some());
-    let finding = answer.findings.iter().find(has_effect).unwrap_or(&answer.findings[0]);
+    let strongest = |finding: &Dependence| finding.ranking.iter().copied().find(|input| finding.told(*input).is_some());
+    let finding = answer.findings.iter().find(|finding| strongest(finding).is_some()).unwrap_or(&answer.findings[0]);
     let metric = capital(&name(&finding.metric.id));
-    let most = finding.ranking.iter().find(|input| finding.told(**input).is_some());
-    most.map_or_else(
+    strongest(finding).map_or_else(
         || format!("{metric}: none of {} inputs can be told from chance", answer.inputs.len()),
-        |&input| format!("{metric}: depends most on ‘{}’", answer.inputs[input].name),
+        |input| format!("{metric}: depends most on ‘{}’", answer.inputs[input].name),
     )
 }
 

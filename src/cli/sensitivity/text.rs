@@ -5,7 +5,7 @@ use crate::experiment::sensitivity::{Dependence, Sensitivity};
 use crate::metrics::Unit;
 use crate::plan::Way;
 use crate::report::sensitivity::{finding_warnings, interval, sentence};
-use crate::stats::sensitivity::Measure;
+use crate::stats::sensitivity::{Estimate, Measure};
 use folkmoot_base::format;
 
 /// Inputs that are listed of each outcome.
@@ -66,10 +66,8 @@ pub fn unit(answer: &Sensitivity, finding: &Dependence) -> Unit {
 fn table(answer: &Sensitivity, finding: &Dependence) -> String {
     let unit = unit(answer, finding);
     let what = match answer.way {
-        Way::Walks(_) => format!(
-            "{} over the whole range of an input",
-            Some(apart(unit).trim()).filter(|word| !word.is_empty()).unwrap_or("in its unit")
-        ),
+        Way::Walks(_) if apart(unit).is_empty() => "in its unit over the whole range of an input".to_owned(),
+        Way::Walks(_) => format!("{} over the whole range of an input", apart(unit).trim()),
         Way::Blocks => "% of its variance".to_owned(),
         Way::Given => "PAWN from 0 to 1, rank correlation from -1 to 1".to_owned(),
     };
@@ -82,11 +80,8 @@ fn table(answer: &Sensitivity, finding: &Dependence) -> String {
     rows[0].extend(counted.then(|| parts.to_owned()));
     rows[0].extend(columns.iter().map(|(_, word)| (*word).to_owned()));
     for &input in finding.ranking.iter().take(LISTED) {
-        let cell = |(measure, _): &(Measure, &str)| {
-            finding
-                .of(Some(input), *measure)
-                .map_or_else(String::new, |estimate| format!("{}{}", value(unit, estimate.value), interval(unit, estimate)))
-        };
+        let with_interval = |estimate: &Estimate| value(unit, estimate.value) + &interval(unit, estimate);
+        let cell = |(measure, _): &(Measure, &str)| finding.of(Some(input), *measure).map_or_else(String::new, with_interval);
         let mut row = vec![answer.inputs[input].short.clone()];
         row.extend(counted.then(|| n(input).to_string()));
         row.extend(columns.iter().map(cell));

@@ -47,11 +47,9 @@ pub fn execute(request: &SweepRequest, json: bool, again: &str) -> Result<ExitCo
     ensure_series(request.plan, request.how.raw)?;
     let hint = run_options::way_on(request.how.mode == Mode::Force);
     let (mut finished, already) = run_options::run_sweep(request, &hint)?;
-    let text = match &finished.told {
-        Some(summary) => analyse(request.plan, summary, &finished, request.how.out, again)?,
-        // A shard is reported by `merge`.
-        None => String::new(),
-    };
+    // A shard has no summary; `merge` reports it.
+    let text = finished.told.as_ref().map(|summary| analyse(request.plan, summary, &finished, request.how.out, again));
+    let text = text.transpose()?.unwrap_or_default();
     let model = request.parts.map_or_else(|| request.plan.model_version.clone(), |parts| parts.manifest().model_label());
     Output::of(json, || text, || SweepReport::new(request.plan, &finished, &model)).print()?;
     let undrawn = finished.told.as_mut().and_then(|told| told.undrawn.take());
@@ -89,10 +87,7 @@ fn analyse(plan: &Plan, summary: &SweepSummary, finished: &SweepResults, folder:
     }
     let mut texts = Vec::new();
     for answer in answers {
-        match answer {
-            Ok(text) => texts.push(text),
-            Err(failure) => warn_if_invalid(failure)?,
-        }
+        answer.map(|text| texts.push(text)).or_else(warn_if_invalid)?;
     }
     Ok(text::render(plan, summary, finished, &texts, again))
 }

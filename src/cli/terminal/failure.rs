@@ -1,20 +1,21 @@
 //! Reports a failed command: as `error:` and `hint:` lines, or as one JSON object with the same four parts.
 
-use crate::cli::{WRONG_REQUEST, messages};
+use crate::cli::WRONG_REQUEST;
 use crate::error::Error;
 use crate::experiment::origin::OriginError;
 use crate::scenario::Problems;
 use crate::text::{message, visible_lines};
 use serde_json::{Value, json};
-use std::io::ErrorKind;
-use std::process::ExitCode;
+use std::io::{self, ErrorKind, IsTerminal};
 
-/// Why a verb did not do what was asked.
+/// Why a command failed.
 pub struct Failure {
-    code: u8,
+    /// The exit code.
+    pub(super) code: u8,
     /// Text for people, harmless for a terminal and without colour unless it shows that.
-    text: String,
-    json: Value,
+    pub(super) text: String,
+    /// The error object, or null for an interruption.
+    pub(super) json: Value,
 }
 
 impl Failure {
@@ -54,17 +55,6 @@ impl Failure {
     pub fn as_warning(&self) -> String {
         self.text.replacen("error:", "warning:", 1)
     }
-
-    /// Tells it and gives the exit code.
-    pub fn tell(self, json: bool) -> ExitCode {
-        if json && !self.json.is_null() {
-            // The exit code still tells when not even this can be written.
-            let _ = messages::print(&format!("{}\n", self.json));
-        } else {
-            messages::say_rendered(&self.text);
-        }
-        ExitCode::from(self.code)
-    }
 }
 
 fn parts(place: &str, found: &str, expected: &str, hint: &str) -> Value {
@@ -79,7 +69,7 @@ impl From<Error> for Failure {
                 if let Some(size) = folkmoot_model::input::TooLarge::of(&source) {
                     return Failure::wrong(&path.display().to_string(), &size.found, &size.expected, size.hint);
                 }
-                let hint = way_out(doing, source.kind());
+                let hint = io_hint(doing, source.kind());
                 let failure = Failure::machine(&path.display().to_string(), &format!("could not {doing}: {source}"), hint);
                 // A file that should be there and is not is a matter of what was asked.
                 let missing = doing.starts_with("read") && source.kind() == ErrorKind::NotFound;
@@ -93,8 +83,8 @@ impl From<Error> for Failure {
     }
 }
 
-/// What to do when the machine refuses: the same command only helps where that may change.
-fn way_out(doing: &str, kind: ErrorKind) -> &'static str {
+/// Suggests a fix for an I/O error; repeating the command is suggested only where that can help.
+fn io_hint(doing: &str, kind: ErrorKind) -> &'static str {
     match kind {
         ErrorKind::AlreadyExists | ErrorKind::NotADirectory | ErrorKind::InvalidFilename => {
             "choose another path: a file is in the way, or the name is too long"
@@ -119,7 +109,13 @@ impl From<OriginError> for Failure {
 
 impl From<Problems> for Failure {
     fn from(problems: Problems) -> Failure {
-        let text = problems.render(messages::colour()).trim_end().to_owned();
+        let text = problems.render(colour()).trim_end().to_owned();
         Failure { code: WRONG_REQUEST, text, json: problems.json() }
     }
+}
+
+/// Whether messages may be coloured: on a terminal, unless the user opts out (<https://no-color.org>).
+#[expect(clippy::disallowed_methods, reason = "the look of messages is the user's; no run sees it")]
+pub fn colour() -> bool {
+    io::stderr().is_terminal() && std::env::var_os("NO_COLOR").is_none_or(|value| value.is_empty())
 }

@@ -3,8 +3,10 @@
 
 use crate::cli::Failure;
 use crate::text::visible_lines;
-use std::io::{self, ErrorKind, IsTerminal, Write};
+use std::io::{self, ErrorKind, Write};
 use std::process::ExitCode;
+
+pub use super::failure::colour;
 
 /// Data, to standard output; gives the exit code of a verb that has no more to do.
 ///
@@ -30,8 +32,15 @@ pub fn say_rendered(text: &str) {
     let _ = writeln!(io::stderr().lock(), "{text}");
 }
 
-/// Whether words may be coloured: on a terminal, unless the user says no (<https://no-color.org>).
-#[expect(clippy::disallowed_methods, reason = "the look of messages is the user's; no run sees it")]
-pub fn colour() -> bool {
-    io::stderr().is_terminal() && std::env::var_os("NO_COLOR").is_none_or(|value| value.is_empty())
+impl Failure {
+    /// Prints the failure, as JSON if that was asked for, and returns its exit code.
+    pub fn tell(self, json: bool) -> ExitCode {
+        if json && !self.json.is_null() {
+            // If this cannot be written, the exit code still reports the failure.
+            let _ = print(&format!("{}\n", self.json));
+        } else {
+            say_rendered(&self.text);
+        }
+        ExitCode::from(self.code)
+    }
 }

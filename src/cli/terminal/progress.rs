@@ -8,23 +8,23 @@ use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 use std::io::IsTerminal;
 use std::path::Path;
 
-/// Failed runs that are told one by one.
-const TOLD: usize = 3;
+/// Failed runs that are listed one by one.
+const MAX_LISTED: usize = 3;
 
 /// What a person sees while runs go by.
 pub struct Bar {
     bar: ProgressBar,
     failed: u64,
-    told: Vec<(usize, u64, Status, String)>,
-    /// Runs of a point that is too large, beside the one that is told.
-    alike: u64,
+    listed: Vec<(usize, u64, Status, String)>,
+    /// Runs of a point that is too large, beside the one that is listed.
+    also_too_large: u64,
 }
 
 impl Bar {
     /// A bar for this many runs.
     pub fn new(runs: u64) -> Bar {
-        let bar = drawn(runs, "{bar:20} {human_pos} of {human_len} runs, {msg} failed, {per_sec}, {eta} left", "0");
-        Bar { bar, failed: 0, told: Vec::new(), alike: 0 }
+        let bar = new_bar(runs, "{bar:20} {human_pos} of {human_len} runs, {msg} failed, {per_sec}, {eta} left", "0");
+        Bar { bar, failed: 0, listed: Vec::new(), also_too_large: 0 }
     }
 
     /// Takes in what happened.
@@ -43,11 +43,11 @@ impl Bar {
                 if run.status != Status::Ok {
                     self.failed += 1;
                     self.bar.set_message(self.failed.to_string());
-                    let is_told = |told: &(usize, u64, Status, String)| (told.0, told.2) == (run.point, Status::TooLarge);
-                    if self.told.iter().any(is_told) {
-                        self.alike += 1;
-                    } else if self.told.len() < TOLD {
-                        self.told.push((run.point, run.replicate, run.status, run.note.clone()));
+                    let is_listed = |listed: &(usize, u64, Status, String)| (listed.0, listed.2) == (run.point, Status::TooLarge);
+                    if self.listed.iter().any(is_listed) {
+                        self.also_too_large += 1;
+                    } else if self.listed.len() < MAX_LISTED {
+                        self.listed.push((run.point, run.replicate, run.status, run.note.clone()));
                     }
                 }
             }
@@ -58,7 +58,7 @@ impl Bar {
     /// (given its number) and folder.
     pub fn end(self, point_id: impl Fn(usize) -> String, folder: &Path) {
         self.bar.finish_and_clear();
-        for (point, replicate, status, note) in &self.told {
+        for (point, replicate, status, note) in &self.listed {
             if *status == Status::TooLarge {
                 // Again, it would be as large.
                 messages::say(&format!("warning: a design point was skipped: {note}"));
@@ -67,10 +67,10 @@ impl Bar {
             messages::say(&format!("warning: replicate {replicate} {}: {note}", status.word()));
             messages::say(&format!("  to reproduce: {}", replay::command(&run_id(&point_id(*point), *replicate), folder)));
         }
-        let untold = self.failed.saturating_sub(self.told.len() as u64 + self.alike);
-        if untold > 0 {
+        let unlisted = self.failed.saturating_sub(self.listed.len() as u64 + self.also_too_large);
+        if unlisted > 0 {
             messages::say(&format!(
-                "warning: {untold} more runs failed; `status` in `runs.csv` shows which, and `folkmoot replay RUN_ID` reruns one"
+                "warning: {unlisted} more runs failed; `status` in `runs.csv` shows which, and `folkmoot replay RUN_ID` reruns one"
             ));
         }
     }
@@ -78,7 +78,7 @@ impl Bar {
 
 /// A bar that only counts: replicates, `done` of which are done.
 pub fn replicates(all: u64, done: u64) -> ProgressBar {
-    let bar = drawn(all, COUNTING, "runs");
+    let bar = new_bar(all, COUNTING, "runs");
     bar.set_position(done);
     bar.reset_eta();
     bar
@@ -86,21 +86,21 @@ pub fn replicates(all: u64, done: u64) -> ProgressBar {
 
 /// A bar for runs whose number is not known exactly.
 pub fn about(runs: u64) -> ProgressBar {
-    drawn(runs, "{bar:20} {human_pos} of about {human_len} {msg}, {eta} left", "runs")
+    new_bar(runs, "{bar:20} {human_pos} of about {human_len} {msg}, {eta} left", "runs")
 }
 
 const COUNTING: &str = "{bar:20} {human_pos} of {human_len} {msg}, {per_sec}, {eta} left";
 
-/// Does work that lives versions of a scenario and says after each how many there are.
+/// Shows a bar during work that simulates variants of a scenario, and reports their total after each.
 pub fn over_versions<T>(work: impl FnOnce(&mut dyn FnMut(usize)) -> T) -> T {
     let mut bar: Option<ProgressBar> = None;
-    let done = work(&mut |all| bar.get_or_insert_with(|| drawn(all as u64, COUNTING, "variants")).inc(1));
+    let done = work(&mut |all| bar.get_or_insert_with(|| new_bar(all as u64, COUNTING, "variants")).inc(1));
     bar.iter().for_each(ProgressBar::finish_and_clear);
     done
 }
 
 /// A bar, if there is a terminal to draw it on.
-fn drawn(steps: u64, template: &str, message: &'static str) -> ProgressBar {
+fn new_bar(steps: u64, template: &str, message: &'static str) -> ProgressBar {
     let terminal = std::io::stderr().is_terminal();
     let target = if terminal { ProgressDrawTarget::stderr() } else { ProgressDrawTarget::hidden() };
     let style = ProgressStyle::with_template(template).expect("the template is a constant that works");

@@ -6,31 +6,27 @@ use crate::report::{invalid, selection::suggest};
 use crate::scenario::{Problem, Problems, Scale, has_two_meanings, plainly, quantity};
 use std::ops::Range;
 
-/// How a value compares with the number.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Relation {
-    Less,
-    AtMost,
-    Greater,
-    AtLeast,
-    Equal,
-}
+/// Compares a value with the number of a condition.
+type Relation = fn(f64, f64) -> bool;
 
-/// Longer signs first: `<` begins `<=`.
+/// The operators, longer ones first because `<` begins `<=`.
 const SIGNS: [(&str, Relation); 6] = [
-    ("<=", Relation::AtMost),
-    (">=", Relation::AtLeast),
-    ("==", Relation::Equal),
-    ("<", Relation::Less),
-    (">", Relation::Greater),
-    ("=", Relation::Equal),
+    ("<=", |value, number| value <= number),
+    (">=", |value, number| value >= number),
+    ("==", is_close),
+    ("<", |value, number| value < number),
+    (">", |value, number| value > number),
+    ("=", is_close),
 ];
+
+fn is_close(value: f64, number: f64) -> bool {
+    (value - number).abs() <= 1e-9 * number.abs().max(1.0)
+}
 
 /// The longest text that can be a comparison.
 const MAX_BYTES: usize = 500;
 
 /// A comparison of a metric with a number.
-#[derive(Clone, Debug, PartialEq)]
 pub struct Condition {
     /// The index of the metric.
     pub metric: usize,
@@ -82,13 +78,7 @@ impl Condition {
 
     /// Whether a value is a case.
     pub fn holds(&self, value: f64) -> bool {
-        match self.relation {
-            Relation::Less => value < self.number,
-            Relation::AtMost => value <= self.number,
-            Relation::Greater => value > self.number,
-            Relation::AtLeast => value >= self.number,
-            Relation::Equal => (value - self.number).abs() <= 1e-9 * self.number.abs().max(1.0),
-        }
+        (self.relation)(value, self.number)
     }
 }
 
