@@ -85,7 +85,7 @@ pub struct Args {
     /// Show every metric, not only the ten that differ most
     #[arg(long)]
     all: bool,
-    /// CompareReport which assumptions would change the recommendation if halved or doubled for all rule sets
+    /// Report which assumptions would change the recommendation if halved or doubled for all rule sets
     #[arg(long, conflicts_with_all = ["metrics", "all", "json", "resume", "force"])]
     assumptions: bool,
     /// Number of threads; results do not depend on it [default: one per core]
