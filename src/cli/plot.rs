@@ -61,9 +61,8 @@ pub struct Args {
 }
 
 fn kind(text: &str) -> Result<Kind, String> {
-    let words: Vec<&str> = Kind::ALL.iter().map(|kind| kind.word()).collect();
     let found = Kind::ALL.into_iter().find(|kind| kind.word() == text);
-    found.ok_or_else(|| format!("expected one of {}", words.join(", ")))
+    found.ok_or_else(|| format!("expected one of {}", Kind::ALL.map(|kind| kind.word()).join(", ")))
 }
 
 /// Draws the plots.
@@ -75,9 +74,8 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let tables = result_folders::open(&args.folder, &args.worlds)?;
     let data = plot_data(&tables, &args.metrics, &args.by, args.front.as_deref(), command(args, &tables))?;
     let mut report = PlotReport::new(&data, &args.kinds, &args.folder)?;
-    let files =
-        report.drawings.drain(..).flat_map(|(kind, drawn)| result_folders::picture(&format!("plots/{}", kind.word()), drawn));
-    let files = Vec::from_iter(files);
+    let to_files = |(kind, drawn): (Kind, _)| result_folders::picture(&format!("plots/{}", kind.word()), drawn);
+    let files: Vec<_> = report.drawings.drain(..).flat_map(to_files).collect();
     let is_written = result_folders::write(&args.folder, &files, true);
     report.written = files.iter().filter(|_| is_written).map(|(name, _)| args.folder.join(name).display().to_string()).collect();
     // The titles state the findings, so they are printed if the plots could not be written.

@@ -1,5 +1,6 @@
 //! `folkmoot verify`: checks that a result folder matches its scenario.
 
+use super::number_format::{behind, more_line};
 use super::run_options::{self, STOP};
 use super::{Failure, Output, WRONG_REQUEST};
 use crate::experiment::origin::Origin;
@@ -107,8 +108,5 @@ fn render(report: &VerifyReport, manifest: &Manifest, seed: u64) -> String {
         let Difference { line, column, found, expected, .. } = &row.difference;
         text += &format!("\nline {line}, column {column}: expected `{expected}`, found `{found}`\n  {}\n", row.replay);
     }
-    if report.differing.len() > MAX_LISTED {
-        text += &format!("\nand {} more\n", report.differing.len() - MAX_LISTED);
-    }
-    text
+    text + &behind("\n", &more_line(report.differing.len(), MAX_LISTED, "more"))
 }

@@ -59,10 +59,9 @@ pub use sweep::{DryRunReport, PointReport, SweepReport};
 pub use tornado::TornadoReport;
 pub use variant::Variant;
 
-use crate::error::{Error, Refusal};
+use crate::error::{Error, refusal};
 
 /// Builds the error for invalid input: its place, the value found, what was expected and a suggested fix.
 pub(crate) fn invalid(place: &str, found: &str, expected: &str, hint: &str) -> Error {
-    let [place, found, expected, hint] = [place, found, expected, hint].map(str::to_owned);
-    Error::Refused(Refusal { place, found, expected, hint })
+    refusal(std::path::Path::new(place), found, expected, hint)
 }

@@ -46,6 +46,11 @@ pub fn behind(comma: &str, text: &str) -> String {
     if text.is_empty() { String::new() } else { format!("{comma}{text}") }
 }
 
+/// Returns the line that counts the rows left out of a list, with `what` after the number; empty if there are none.
+pub fn more_line(total: usize, shown: usize, what: &str) -> String {
+    if total > shown { format!("and {} {what}\n", total - shown) } else { String::new() }
+}
+
 /// How many there are of something.
 pub fn count(n: usize, one: &str, many: &str) -> String {
     format!("{} {}", format::count(n), if n == 1 { one } else { many })

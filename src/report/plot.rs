@@ -134,10 +134,7 @@ fn trends(tables: &Tables, metric: usize, values: &[Option<f64>]) -> Vec<Trend> 
     let trend = |axis: &crate::tables::Axis| Trend {
         axis: axis.name.clone(),
         suffix: scale(axis).1,
-        classes: match &axis.levels {
-            Levels::Words(words, _) => Some(words.clone()),
-            Levels::Numbers(..) => None,
-        },
+        classes: if let Levels::Words(words, _) = &axis.levels { Some(words.clone()) } else { None },
         bins: course(tables, axis, values, kind),
     };
     axes.map(trend).collect()

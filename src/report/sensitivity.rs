@@ -122,12 +122,8 @@ pub fn finding_warnings(answer: &Sensitivity, finding: &Dependence) -> Vec<Strin
     let is_tested = finding.ranking.iter().all(|input| finding.of(Some(*input), Measure::Floor).is_some());
     let untested =
         (!is_tested).then(|| format!("with one run per point, effects on {of} cannot be distinguished from simulation noise"));
-    missing_values_warning(&of, finding.runs, "")
-        .into_iter()
-        .chain(untested)
-        .chain(few)
-        .chain(finding.together.iter().map(together))
-        .collect()
+    let warnings = [missing_values_warning(&of, finding.runs, ""), untested, few];
+    warnings.into_iter().flatten().chain(finding.together.iter().map(together)).collect()
 }
 
 /// Formats the estimate that makes an input significant.

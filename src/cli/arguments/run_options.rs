@@ -1,7 +1,7 @@
 //! Options shared by commands that simulate: threads, existing results and interruptions.
 
 use crate::cli::plot_option::{self, PlotsArgs};
-use crate::cli::{Failure, messages, progress::Bar};
+use crate::cli::{Failure, messages, progress::Bar, terminal::environment_variable};
 use crate::error::Error;
 use crate::experiment::sweep::{SweepRequest, SweepResults, sweep};
 use crate::experiment::{Conclusion, How};
@@ -18,13 +18,9 @@ pub use crate::cli::signals::STOP;
 /// cores would wait for each other.
 pub fn threads(asked: Option<NonZeroUsize>) -> usize {
     let cores = std::thread::available_parallelism().ok();
+    let given_by_slurm = || environment_variable("SLURM_CPUS_PER_TASK")?.to_str()?.parse().ok();
     let threads = asked.or_else(given_by_slurm).or(cores).map_or(1, usize::from);
     cores.map_or(threads, |cores| threads.min(cores.into()))
-}
-
-#[expect(clippy::disallowed_methods, reason = "threads change no result")]
-fn given_by_slurm() -> Option<NonZeroUsize> {
-    std::env::var("SLURM_CPUS_PER_TASK").ok()?.parse().ok()
 }
 
 /// How tables are written.
@@ -109,18 +105,12 @@ impl WorkArgs {
     }
 }
 
-/// Gets ready to run.
+/// Installs the signal handlers, and silences panics in runs: their messages are reported at the end, not inside the progress bar.
 pub fn begin() {
     crate::cli::signals::listen();
-    keep_failed_runs_quiet();
-}
-
-/// A replicate that panics is a row with a status; its message is told at the end, not in the middle of the bar.
-pub fn keep_failed_runs_quiet() {
     let usual = std::panic::take_hook();
     std::panic::set_hook(Box::new(move |info| {
-        let expected = QUIET.load(Ordering::Relaxed) || std::thread::current().name() == Some("replicate");
-        if !expected {
+        if !QUIET.load(Ordering::Relaxed) && std::thread::current().name() != Some("replicate") {
             usual(info);
         }
     }));

@@ -17,12 +17,9 @@ const SYNONYMS: [(&str, &str); 8] = [
 
 /// Converts an error of the parser; `verb` is the first word of the line.
 pub fn failure(error: &clap::Error, verb: Option<&str>) -> Failure {
-    let part = |kind: ContextKind| error.get(kind).map(context_text).filter(|text| !text.is_empty());
+    let part = |kind| context_text(error, kind);
     let argument = part(ContextKind::InvalidArg).unwrap_or_default();
-    let help = match verb {
-        Some(verb) => format!("see `folkmoot {verb} --help`"),
-        None => "see `folkmoot --help`".to_owned(),
-    };
+    let help = format!("see `folkmoot {}--help`", verb.map_or_else(String::new, |verb| format!("{verb} ")));
     let line = |found: &str, expected: &str, hint: &str| Failure::wrong("the command line", found, expected, hint);
     match error.kind() {
         ErrorKind::InvalidSubcommand => unknown_command(&part(ContextKind::InvalidSubcommand).unwrap_or_default()),
@@ -63,8 +60,7 @@ fn unknown_command(word: &str) -> Failure {
         Some((verb, _)) => format!("`folkmoot {verb}` does that"),
         None => {
             let verbs = <crate::cli::CommandLine as clap::CommandFactory>::command();
-            let verbs: Vec<String> = verbs.get_subcommands().map(|verb| verb.get_name().to_owned()).collect();
-            let verbs: Vec<&str> = verbs.iter().map(String::as_str).collect();
+            let verbs: Vec<&str> = verbs.get_subcommands().map(clap::Command::get_name).collect();
             crate::scenario::nearest_or_all(word, &verbs).unwrap_or_default()
         }
     };
@@ -73,10 +69,9 @@ fn unknown_command(word: &str) -> Failure {
 
 /// A value that an option does not take.
 fn value(error: &clap::Error, argument: &str, help: String) -> Failure {
-    let part = |kind: ContextKind| error.get(kind).map(context_text).filter(|text| !text.is_empty());
-    let found = part(ContextKind::InvalidValue).map_or_else(|| "none".to_owned(), |value| format!("`{value}`"));
+    let found = context_text(error, ContextKind::InvalidValue).map_or_else(|| "none".to_owned(), |value| format!("`{value}`"));
     let source = std::error::Error::source(error).map(ToString::to_string).unwrap_or_default();
-    let expected = match (part(ContextKind::ValidValue), source.strip_prefix("expected ")) {
+    let expected = match (context_text(error, ContextKind::ValidValue), source.strip_prefix("expected ")) {
         (Some(values), _) => format!("one of `{values}`"),
         (None, Some(expected)) => expected.to_owned(),
         (None, None) if source.contains("digit") || source.contains("number") => "a whole number".to_owned(),
@@ -100,9 +95,8 @@ fn usage(usage: &Option<String>, otherwise: String) -> String {
     line.map_or(otherwise, |line| format!("write `{line}`"))
 }
 
-fn context_text(value: &ContextValue) -> String {
-    match value {
-        ContextValue::Strings(values) => values.join("`, `"),
-        other => other.to_string(),
-    }
+fn context_text(error: &clap::Error, kind: ContextKind) -> Option<String> {
+    let value = error.get(kind)?;
+    let text = if let ContextValue::Strings(values) = value { values.join("`, `") } else { value.to_string() };
+    Some(text).filter(|text| !text.is_empty())
 }

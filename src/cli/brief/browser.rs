@@ -1,7 +1,7 @@
 //! Finds a browser that can print without a window, and runs it under a time limit.
 
-use crate::cli::Failure;
 use crate::cli::signals::STOP;
+use crate::cli::{Failure, terminal::environment_variable};
 use crate::runs::Stopwatch;
 use std::ffi::OsString;
 use std::io;
@@ -57,16 +57,16 @@ impl Browsers {
     /// # Errors
     /// When the time limit is not a positive number.
     pub fn from_environment() -> Result<Browsers, Failure> {
-        let timeout = variable(TIMEOUT).map_or(Ok(DEFAULT_TIMEOUT), |text| {
+        let timeout = environment_variable(TIMEOUT).map_or(Ok(DEFAULT_TIMEOUT), |text| {
             let text = text.to_string_lossy();
             let wrong = |_| Failure::wrong(TIMEOUT, &format!("`{text}`"), "seconds above 0", "write a number such as `30`");
             crate::cli::run_options::seconds(&text).map_err(wrong)
         })?;
-        let chosen = variable(BROWSER);
+        let chosen = environment_variable(BROWSER);
         let programs = match &chosen {
             Some(program) if program == "none" => Vec::new(),
             Some(program) => vec![program.into()],
-            None => ON_PATH.map(PathBuf::from).into_iter().chain(installed(std::env::consts::OS, variable)).collect(),
+            None => [ON_PATH.map(PathBuf::from).to_vec(), installed(std::env::consts::OS, environment_variable)].concat(),
         };
         Ok(Browsers { programs, is_chosen: chosen.is_some(), timeout })
     }
@@ -96,29 +96,21 @@ impl Browsers {
     }
 }
 
-#[expect(clippy::disallowed_methods, reason = "the choice of browser changes no result")]
-fn variable(name: &str) -> Option<OsString> {
-    std::env::var_os(name).filter(|value| !value.is_empty())
-}
-
 /// Returns the places where the installers of Chrome, Chromium and Edge put them on systems that keep them off the `PATH`.
 fn installed(system: &str, variable: impl Fn(&str) -> Option<OsString>) -> Vec<PathBuf> {
     let (folders, programs): (Vec<PathBuf>, _) = match system {
-        "macos" => (
-            ["/Applications".into()]
-                .into_iter()
-                .chain(variable("HOME").map(|home| Path::new(&home).join("Applications")))
-                .collect(),
-            ["Google Chrome", "Chromium", "Microsoft Edge"].map(|name| format!("{name}.app/Contents/MacOS/{name}")),
-        ),
+        "macos" => {
+            let home = variable("HOME").map(|home| Path::new(&home).join("Applications"));
+            let program = |name| format!("{name}.app/Contents/MacOS/{name}");
+            (
+                ["/Applications".into()].into_iter().chain(home).collect(),
+                ["Google Chrome", "Chromium", "Microsoft Edge"].map(program),
+            )
+        }
         "windows" => (
             ["ProgramFiles", "ProgramFiles(x86)", "LOCALAPPDATA"].into_iter().filter_map(variable).map(PathBuf::from).collect(),
-            [
-                r"Google\Chrome\Application\chrome.exe",
-                r"Chromium\Application\chrome.exe",
-                r"Microsoft\Edge\Application\msedge.exe",
-            ]
-            .map(str::to_owned),
+            [(r"Google\Chrome", "chrome"), ("Chromium", "chrome"), (r"Microsoft\Edge", "msedge")]
+                .map(|(folder, name)| format!(r"{folder}\Application\{name}.exe")),
         ),
         _ => return Vec::new(),
     };

@@ -72,10 +72,8 @@ fn picture<'t>(report: &'t CompareReport, pair: &Pair, command: &'t str) -> Pict
     let mut rows: Vec<Effect> = pair.contrasts.iter().filter_map(effect).collect();
     let size = |effect: &Effect| effect.difference.abs() / effect.spread;
     rows.sort_by(|one, other| size(other).total_cmp(&size(one)));
-    let left_out = match rows.len().saturating_sub(MAX_DRAWN) {
-        0 => String::new(),
-        n => format!(" {n} smaller differences stand in {CONTRASTS}."),
-    };
+    let left_out = rows.len().saturating_sub(MAX_DRAWN);
+    let left_out = if left_out > 0 { format!(" {left_out} smaller differences stand in {CONTRASTS}.") } else { String::new() };
     rows.truncate(MAX_DRAWN);
     Picture {
         title: format!("From \u{2018}{a}\u{2019} to \u{2018}{b}\u{2019}: {}", headlines(report, pair)),

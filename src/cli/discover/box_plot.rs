@@ -2,7 +2,7 @@
 
 use crate::discovery::{FinalBox, InputValues, Limit};
 use crate::export::{Chart, Peel, Picture, Region, Side, Spot};
-use crate::report::{DiscoveryReport, discovery::inputs};
+use crate::report::{DiscoveryReport, discovery::inputs, number_format::behind};
 use crate::tables::{Axis, Levels, scale};
 use crate::text::capital;
 use folkmoot_base::format::percent;
@@ -106,13 +106,10 @@ fn class_order(axis: &Axis, limit: &Limit) -> Vec<usize> {
 
 fn side(axis: &Axis, limit: &Limit, order: &[usize]) -> Side {
     let (factor, suffix) = scale(axis);
-    let name = format!("{}{}", axis.name, if suffix.is_empty() { String::new() } else { format!(",{suffix}") });
+    let name = axis.name.clone() + &behind(",", suffix);
     match &axis.levels {
         Levels::Words(words, _) => {
-            let inside = match limit {
-                Limit::Among(wanted) => wanted.iter().filter(|wanted| **wanted).count(),
-                Limit::Free | Limit::Between { .. } => words.len(),
-            };
+            let inside = if let Limit::Among(wanted) = limit { wanted.iter().filter(|it| **it).count() } else { words.len() };
             let classes = order.iter().map(|&class| words[class].clone()).collect();
             Side { name, classes: Some(classes), region: (None, Some(inside as f64 - 0.5)) }
         }

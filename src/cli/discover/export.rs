@@ -2,7 +2,7 @@
 
 use super::box_plot;
 use crate::cli::Output;
-use crate::discovery::{FinalBox, Limit};
+use crate::discovery::{FinalBox, Holdout, Limit};
 use crate::folder::{OF_BOXES, OF_PEELING, cell, column_names, csv_table};
 use crate::report::DiscoveryReport;
 use crate::report::discovery::inputs::{admitted_values, ends};
@@ -33,10 +33,7 @@ fn limits(report: &DiscoveryReport, at: usize, found: &FinalBox) -> Vec<Vec<Stri
     let row = |restriction: &crate::discovery::Restriction| {
         let axis = report.axis(restriction.input);
         let limit = &found.bounds.0[restriction.input];
-        let unit = match &axis.levels {
-            Levels::Numbers(scale, _) => *scale,
-            Levels::Words(..) => Scale::Plain,
-        };
+        let unit = if let Levels::Numbers(scale, _) = axis.levels { scale } else { Scale::Plain };
         let values = if matches!(limit, Limit::Among(_)) { admitted_values(axis, limit).join(" | ") } else { String::new() };
         let mut row = vec![(at + 1).to_string(), report.condition.shown.clone(), axis.path.clone(), unit.word().to_owned()];
         row.extend(ends(limit).map(cell));
@@ -47,7 +44,7 @@ fn limits(report: &DiscoveryReport, at: usize, found: &FinalBox) -> Vec<Vec<Stri
         row.push(held.map(|held| held.inside.runs.to_string()).unwrap_or_default());
         row.push(cell(held.and_then(|held| held.inside.density())));
         row.extend([interval.map(|interval| interval.low), interval.map(|interval| interval.high)].map(cell));
-        row.push(cell(held.and_then(crate::discovery::Holdout::coverage)));
+        row.push(cell(held.and_then(Holdout::coverage)));
         row
     };
     found.restrictions.iter().map(row).collect()
@@ -62,9 +59,7 @@ fn peeling(report: &DiscoveryReport) -> Vec<u8> {
         for (number, step) in steps.iter().enumerate() {
             let taken = found.is_some_and(|found| found.chosen == number);
             let held = found.and_then(|found| found.held.as_ref());
-            let share = |held: &crate::discovery::Holdout| {
-                (held.all.hits > 0).then(|| held.steps[number].hits as f64 / held.all.hits as f64)
-            };
+            let share = |held: &Holdout| (held.all.hits > 0).then(|| held.steps[number].hits as f64 / held.all.hits as f64);
             let mut row = vec![(at + 1).to_string(), number.to_string()];
             row.extend([step.coverage, step.density, step.mass].map(|share| cell(Some(share))));
             row.extend([step.tally.runs, step.tally.hits, step.bounds.restricted().len() as u64].map(|n| n.to_string()));

@@ -9,7 +9,7 @@ use super::result_folders::{self, usual_folder};
 use super::{Failure, Output, messages, usual};
 use crate::discovery::{Criterion, Patience, Search};
 use crate::report::DiscoveryReport;
-use crate::scenario::{Scale, quantity};
+
 use folkmoot_base::format;
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -89,9 +89,8 @@ pub struct Args {
 const LEVEL: f64 = 0.05;
 
 fn share(text: &str) -> Result<f64, String> {
-    let share =
-        quantity(text).filter(|(scale, share)| matches!(scale, Scale::Plain | Scale::Share) && (0.0..1.0).contains(share));
-    share.map(|(_, share)| share).ok_or_else(|| "expected a share from 0 to below 1, such as `5%`".to_owned())
+    let share = super::arguments::parse_share(text).filter(|share| *share < 1.0);
+    share.ok_or_else(|| "expected a share from 0 to below 1, such as `5%`".to_owned())
 }
 
 /// Prints what [`analyse`] gives, and fails as that does.

@@ -37,12 +37,8 @@ fn render(RuleDiffReport { changes, shifts, .. }: &RuleDiffReport) -> String {
     text += "\nWhat changes in the text\n";
     for Redline { chapter, subject, removed, added } in changes {
         let place = if subject.is_empty() { chapter.clone() } else { format!("{chapter} ({subject})") };
-        text += &format!(
-            "\n{}{}{}",
-            hanging("", &place),
-            hanging("  Out:    ", &removed.text()),
-            hanging("  In:     ", &added.text())
-        );
+        text += "\n";
+        text.extend([hanging("", &place), hanging("  Out:    ", &removed.text()), hanging("  In:     ", &added.text())]);
     }
     text
 }

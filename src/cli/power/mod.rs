@@ -8,7 +8,7 @@ mod text;
 
 pub use crate::report::power::{sheet, stages};
 
-use super::command_line::Line;
+use super::command_line::{Line, file_name};
 use super::scenario::{self, Edit};
 use super::{Failure, Output, messages};
 use crate::report::power::PowerReport;
@@ -140,10 +140,8 @@ fn run_scenario(args: &Args, path: &std::path::Path) -> Result<ExitCode, Failure
 
 /// Returns the command that reproduces the result, without `--out`.
 fn command(args: &Args) -> String {
-    let name = |path: &PathBuf| path.file_name().unwrap_or_default().to_string_lossy().into_owned();
-    let line = Line::of("power").words(args.scenario.as_ref().map(name)).sets(&args.sets);
-    let line = line.option("--file", args.file.as_ref().map(name)).option("--weights", &args.weights);
-    let line =
-        args.columns.iter().fold(line, |line, (known, heading)| line.option("--columns", Some(format!("{known}={heading}"))));
+    let line = Line::of("power").words(args.scenario.as_deref().map(file_name)).sets(&args.sets);
+    let line = line.option("--file", args.file.as_deref().map(file_name)).option("--weights", &args.weights);
+    let line = line.option("--columns", args.columns.iter().map(|(known, heading)| format!("{known}={heading}")));
     line.option("--names", &args.names).option("--quota", &args.quota).option("--seed", args.seed).0
 }

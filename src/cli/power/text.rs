@@ -135,11 +135,10 @@ pub fn method(sheet: &Sheet) -> String {
 
 /// A share between 0 and 1 in as many digits as help: four after the point, six below a hundredth, powers of ten below that.
 pub fn index(value: f64) -> String {
-    let size = value.abs();
-    match size {
-        _ if size <= 0.0 => "0".to_owned(),
-        _ if size < 0.000_1 => format!("{value:.2e}"),
-        _ if size < 0.01 => format!("{value:.6}"),
+    match value.abs() {
+        0.0 => "0".to_owned(),
+        ..0.000_1 => format!("{value:.2e}"),
+        ..0.01 => format!("{value:.6}"),
         _ => format!("{value:.4}"),
     }
 }

@@ -160,18 +160,12 @@ fn focus(narrow: &Narrow, names: &Names) -> Result<Focus, Failure> {
         return Ok(Focus::Party(party));
     }
     let scenario = names.scenario;
-    let group = scenario.groups.iter().find(|group| group.name == *name);
-    let hint = match group {
-        Some(group) => {
-            let last = group.count.saturating_sub(1);
-            format!("`{name}` is a group: name one of {} to {}", quoted(&group.name_of(0)), quoted(&group.name_of(last)))
-        }
-        None => {
-            let firsts: Vec<String> = scenario.groups.iter().map(|group| group.name_of(0)).collect();
-            nearest(name, &firsts)
-        }
+    let wrong = |hint: &str| Failure::wrong("--party", &format!("`{name}`"), "a member of the scenario", hint);
+    let Some(group) = scenario.groups.iter().find(|group| group.name == *name) else {
+        return Err(wrong(&nearest(name, &Vec::from_iter(scenario.groups.iter().map(|group| group.name_of(0))))));
     };
-    Err(Failure::wrong("--party", &format!("`{name}`"), "a member of the scenario", &hint))
+    let [first, last] = [0, group.count.saturating_sub(1)].map(|member| quoted(&group.name_of(member)));
+    Err(wrong(&format!("`{name}` is a group: name one of {first} to {last}")))
 }
 
 /// No proposal of this name was submitted: the source is unknown, or the idea was kept back or never came.
@@ -184,16 +178,11 @@ fn no_proposal(name: &str, names: &Names, sim: &Simulation) -> Failure {
             let rows = 0..u32::try_from(world.proposals().count()).expect("proposals are counted in u32");
             let of_source = rows.map(crate::units::ProposalId).filter(|p| names.source(world, *p).key == source.key);
             let submitted: Vec<String> = of_source.map(|p| names.proposal(world, p)).collect();
+            let (source, n) = (&source.name, submitted.len());
             match submitted.as_slice() {
-                [] => format!("`{}` submits nothing in this run", source.name),
-                [only] => format!("`{}` submits only {only} in this run", source.name),
-                [first, .., last] => {
-                    format!(
-                        "`{}` submits {} from {first} to {last}; its other ideas were not submitted",
-                        source.name,
-                        submitted.len()
-                    )
-                }
+                [] => format!("`{source}` submits nothing in this run"),
+                [only] => format!("`{source}` submits only {only} in this run"),
+                [first, .., last] => format!("`{source}` submits {n} from {first} to {last}; its other ideas were not submitted"),
             }
         }
         None => {

@@ -1,6 +1,6 @@
 //! Text output of `sensitivity` for a sweep: the main finding, then a table per outcome.
 
-use crate::cli::number_format::{aligned, apart, behind, once, value};
+use crate::cli::number_format::{aligned, apart, behind, more_line, once, value};
 use crate::experiment::sensitivity::{Dependence, Sensitivity};
 use crate::metrics::Unit;
 use crate::plan::Way;
@@ -90,11 +90,8 @@ fn table(answer: &Sensitivity, finding: &Dependence) -> String {
         }
         rows.push(row);
     }
-    let mut text = format!("{}{at}: {what}\n{}", finding.metric.id, aligned(rows));
-    if finding.ranking.len() > LISTED {
-        text += &format!("and {} more\n", finding.ranking.len() - LISTED);
-    }
-    text + &noise_note(finding)
+    let more = more_line(finding.ranking.len(), LISTED, "more");
+    format!("{}{at}: {what}\n{}{more}{}", finding.metric.id, aligned(rows), noise_note(finding))
 }
 
 /// States the share of the variance that is simulation noise.

@@ -1,6 +1,6 @@
 //! Text output of a tornado analysis: the main finding, then a table per outcome.
 
-use crate::cli::number_format::{aligned, apart, behind, count, full};
+use crate::cli::number_format::{aligned, apart, behind, count, full, more_line};
 use crate::cli::trace_text::wrapped;
 use crate::experiment::tornado::{Outcome, SwingEnd, Tornado};
 use crate::metrics::Unit;
@@ -31,9 +31,7 @@ pub fn render(report: &TornadoReport, all: bool, command: &str) -> String {
         describe_runs(report)
     );
     text += &format!("\n{}\n\n{}", report.request.scenario.question, wrapped(&how, ""));
-    for outcome in &report.found.outcomes {
-        text += &format!("\n{}", table(report, outcome));
-    }
+    text.extend(report.found.outcomes.iter().map(|outcome| format!("\n{}", table(report, outcome))));
     let Tornado { idle, fixed, .. } = &report.found;
     if !idle.is_empty() {
         let paths: Vec<&str> = idle.iter().map(|&index| report.request.assumptions[index].path.as_str()).collect();
@@ -60,8 +58,7 @@ fn table(report: &TornadoReport, outcome: &Outcome) -> String {
         let mark = if bar.told() { "*" } else { "" };
         rows.push([parameter.path.clone(), parameter.shown(), cell("half"), cell("double"), mark.to_owned()]);
     }
-    let more = outcome.bars.len().saturating_sub(LISTED);
-    let more = if more > 0 { format!("and {more} with smaller effects\n") } else { String::new() };
+    let more = more_line(outcome.bars.len(), LISTED, "with smaller effects");
     let points = behind("; differences in ", apart(unit).trim());
     format!("{}, currently {base}{points}\n{}{more}", outcome.metric.id, aligned(rows))
 }

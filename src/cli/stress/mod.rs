@@ -192,7 +192,6 @@ fn parse_amount(text: &str) -> Result<Money, String> {
         return Err(format!("expected an unambiguous amount: {hint}"));
     }
     let major = text.replace(['_', ' '], "").parse::<f64>().ok().filter(|sum| (0.0..=MOST_MONEY).contains(sum));
-    major
-        .map(|sum| Money((sum * Money::MAJOR as f64).round() as u64))
-        .ok_or_else(|| "expected an amount of at least 0, such as `50000`".to_owned())
+    let major = major.ok_or("expected an amount of at least 0, such as `50000`")?;
+    Ok(Money((major * Money::MAJOR as f64).round() as u64))
 }

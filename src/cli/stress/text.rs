@@ -101,15 +101,10 @@ impl<'a> Renderer<'a> {
 
     pub(super) fn replay_commands(&self, attack: &Attack, stem: &str) -> String {
         let on = |verb: &str| Line::of(verb).words([self.folder.join(format!("{stem}.toml")).display()]);
-        let (trace, run) = (
-            on("trace").option("--replicate", [attack.typical_replicate]),
-            on("run").option("--replicates", [attack.runs[0].len()]),
-        );
-        let end = attack
-            .first_theft_day
-            .map(|day| day.floor() + 30.0)
-            .filter(|day| *day < self.scenario.clock.days(self.scenario.horizon));
-        let trace = trace.option("--to", end);
+        let days = self.scenario.clock.days(self.scenario.horizon);
+        let end = attack.first_theft_day.map(|day| day.floor() + 30.0).filter(|day| *day < days);
+        let trace = on("trace").option("--replicate", [attack.typical_replicate]).option("--to", end);
+        let run = on("run").option("--replicates", [attack.runs[0].len()]);
         format!("  Trace:    {}\n  Replay:   {}\n", trace.0, run.0)
     }
 

@@ -6,7 +6,7 @@ use super::{Failure, Output, messages, result_folders};
 use crate::export::answers;
 use crate::folder::{CONTRASTS, SETTINGS, SUMMARY};
 use crate::report::summary::{SummaryReport, answer_each};
-use crate::scenario::{Scale, quantity};
+
 use crate::tables::{Question, Settings};
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -115,9 +115,7 @@ pub fn analyse(args: &Args) -> Result<String, Failure> {
 }
 
 fn zone(text: &str) -> Result<f64, Failure> {
-    let share =
-        quantity(text).filter(|(scale, share)| matches!(scale, Scale::Plain | Scale::Share) && (0.0..=1.0).contains(share));
     let hint = "`--zone 1%` treats a difference of one percentage point as unimportant";
     let wrong = || Failure::wrong("--zone", &format!("`{text}`"), "a share between 0 and 1", hint);
-    share.map(|(_, share)| share).ok_or_else(wrong)
+    super::arguments::parse_share(text).ok_or_else(wrong)
 }

@@ -1,8 +1,8 @@
 //! Text output of `summarize`: the main finding, then a table per metric.
 
-use crate::cli::number_format::{aligned, behind, full, listed, mark, suffix, value};
+use crate::cli::number_format::{aligned, behind, full, listed, mark, more_line, suffix, value};
 use crate::export::survey::shown_settings;
-use crate::metrics::Better;
+
 use crate::report::SummaryReport;
 use crate::report::evidence::{bracket, has_replicates, is_testable, lines};
 use crate::stats::Sight;
@@ -19,11 +19,8 @@ pub fn render(report: &SummaryReport) -> String {
     for answer in &report.answers {
         text += &format!("\n{}\n{}", heading(&report.tables.metrics[answer.metric]), aligned(table(report, answer)));
     }
-    let more = report.settings.len() - listed(report.settings.len());
-    if more > 0 {
-        text += &format!("\nand {more} more settings in settings.csv\n");
-    }
-    text
+    let n = report.settings.len();
+    text + &behind("\n", &more_line(n, listed(n), "more settings in settings.csv"))
 }
 
 /// Explains that the grouping levers are confounded with others.
@@ -39,10 +36,8 @@ fn confounding_note(report: &SummaryReport) -> String {
 
 /// Which setting is the safest choice, where that is not the one with the best mean.
 fn regret(report: &SummaryReport, answer: &Answer) -> String {
-    let Some((safest, regret)) = answer.least_regret().filter(|(safest, _)| answer.best().is_some_and(|best| best != *safest))
-    else {
-        return String::new();
-    };
+    let differing = answer.least_regret().filter(|(safest, _)| answer.best().is_some_and(|best| best != *safest));
+    let Some((safest, regret)) = differing else { return String::new() };
     let unit = report.tables.metrics[answer.metric].unit;
     let settings = report.settings.shown(report.tables, safest);
     format!("  Least regret: {settings}, at most {} behind the best setting in any world.\n", full(unit, regret))
@@ -91,11 +86,7 @@ fn counted(n: usize, what: &str) -> String {
 
 fn heading(measure: &Measure) -> String {
     let unit = behind(", ", measure.unit.map_or("", suffix).trim());
-    let way = match measure.better {
-        Better::Up => " (higher is better)",
-        Better::Down => " (lower is better)",
-        Better::Neither => "",
-    };
+    let way = measure.better.more().map_or("", |more| if more { " (higher is better)" } else { " (lower is better)" });
     format!("{}{unit}{way}", measure.id)
 }
 
@@ -150,8 +141,6 @@ fn statistics_cells(measure: &Measure, sight: &Sight, marked: bool) -> [String; 
 fn difference(measure: &Measure, answer: &Answer, setting: usize) -> [String; 2] {
     let Some(contrast) = answer.contrasts[setting] else { return ["baseline".to_owned(), String::new()] };
     let Some(paired) = contrast.paired else { return ["no paired runs".to_owned(), String::new()] };
-    [
-        value(measure.unit, paired.difference) + &bracket(measure.unit, paired.interval),
-        contrast.p_holm.map_or_else(String::new, format::p_value),
-    ]
+    let difference = value(measure.unit, paired.difference) + &bracket(measure.unit, paired.interval);
+    [difference, contrast.p_holm.map_or_else(String::new, format::p_value)]
 }

@@ -1,7 +1,7 @@
 //! Text output of `sweep --dry-run`: the points, and the estimated runs, duration and size of the output.
 
 use super::text::settings;
-use crate::cli::number_format::aligned;
+use crate::cli::number_format::{aligned, more_line};
 use crate::experiment::sweep::{ENOUGH, Probe};
 use crate::plan::Plan;
 use crate::scenario::in_bytes;
@@ -16,9 +16,7 @@ pub fn render(plan: &Plan, threads: usize, probe: &Probe) -> String {
     let listed = plan.points.iter().take(LISTED).map(|point| std::iter::once(point.id.clone()).chain(point.values.clone()));
     let rows = std::iter::once(header.collect::<Vec<String>>()).chain(listed.map(Iterator::collect));
     let mut text = format!("{}\n{}\n\n{}", plan.name, plan.question, aligned(rows));
-    if plan.points.len() > LISTED {
-        text += &format!("and {} more\n", plan.points.len() - LISTED);
-    }
+    text += &more_line(plan.points.len(), LISTED, "more");
     let [points, most, runs] =
         [format::count(plan.points.len()), format::count(plan.replicates.most()), format::count(probe.runs)];
     let at_most = if plan.is_adaptive() { "at most " } else { "" };

@@ -1,5 +1,6 @@
 //! Parses `sweep --shard I/N`, and `env/N` for schedulers that number their jobs.
 
+use crate::cli::terminal::environment_variable;
 use crate::plan::Shard;
 
 /// Where engines say which job this is: Slurm, Kubernetes, AWS Batch, HyperQueue.
@@ -11,15 +12,7 @@ const NUMBERS: [&str; 4] = ["SLURM_ARRAY_TASK_ID", "JOB_COMPLETION_INDEX", "AWS_
 /// In words, when it is none, or no engine says which.
 pub fn parse(text: &str) -> Result<Shard, String> {
     let Some(of) = text.strip_prefix("env/") else { return Shard::parse(text) };
-    let number = NUMBERS.iter().find_map(|name| variable(name));
+    let number = NUMBERS.iter().find_map(|name| environment_variable(name)?.into_string().ok());
     let number = number.ok_or_else(|| format!("expected one of {} to be set, found none", NUMBERS.join(", ")))?;
     Shard::parse(&format!("{number}/{of}"))
-}
-
-#[expect(
-    clippy::disallowed_methods,
-    reason = "which part of a sweep this job is decides which rows are made, never what is in them"
-)]
-fn variable(name: &str) -> Option<String> {
-    std::env::var(name).ok().filter(|value| !value.is_empty())
 }

@@ -90,10 +90,7 @@ impl<'a> Jobs<'a> {
             last = parts - 1,
             cpus = args.running.threads.map_or(1, usize::from),
         );
-        let (choice, mode) = match args.running.filling.force {
-            true => (FORCE_ONCE, " \"$mode\""),
-            false => ("", ""),
-        };
+        let (choice, mode) = if args.running.filling.force { (FORCE_ONCE, " \"$mode\"") } else { ("", "") };
         let (experiment, options) = (word(&args.experiment), &self.forwarded.array);
         self.script(&head, &format!("{choice}\"$program\" sweep {experiment} --shard env/{parts} --out {out}{options}{mode}"))
     }

@@ -1,6 +1,6 @@
 //! Text output of `sweep`: the finding for each reported metric, then a row per setting.
 
-use crate::cli::number_format::{aligned, count, full, listed, mark, value};
+use crate::cli::number_format::{aligned, count, full, listed, mark, more_line, value};
 use crate::experiment::sweep::SweepResults;
 use crate::export::survey::shown_settings;
 use crate::export::sweep::SweepSummary;
@@ -92,8 +92,7 @@ fn table(plan: &Plan, swept: &SweepSummary) -> String {
         let sights = swept.sights.iter().zip(&columns).map(|(sights, column)| mean_cell(&sights[setting], column.unit, marked));
         rows.push(values.into_iter().chain(sights).collect());
     }
-    let more = swept.settings.len() - n;
-    aligned(rows) + &if more > 0 { format!("and {more} more settings in summary.csv\n") } else { String::new() }
+    aligned(rows) + &more_line(swept.settings.len(), n, "more settings in summary.csv")
 }
 
 fn mean_cell(sight: &Sight, unit: Unit, marked: bool) -> String {

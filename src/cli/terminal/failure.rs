@@ -115,7 +115,6 @@ impl From<Problems> for Failure {
 }
 
 /// Whether messages may be coloured: on a terminal, unless the user opts out (<https://no-color.org>).
-#[expect(clippy::disallowed_methods, reason = "the look of messages is the user's; no run sees it")]
 pub fn colour() -> bool {
-    io::stderr().is_terminal() && std::env::var_os("NO_COLOR").is_none_or(|value| value.is_empty())
+    io::stderr().is_terminal() && super::environment_variable("NO_COLOR").is_none()
 }

@@ -5,3 +5,9 @@ pub(super) mod messages;
 pub(super) mod output;
 pub(super) mod progress;
 pub(super) mod signals;
+
+/// Reads an environment variable; an empty one counts as unset.
+#[expect(clippy::disallowed_methods, reason = "variables choose colours, threads, the shard and the browser, never a result")]
+pub fn environment_variable(name: &str) -> Option<std::ffi::OsString> {
+    std::env::var_os(name).filter(|value| !value.is_empty())
+}

@@ -94,10 +94,8 @@ pub fn assumption_rows(context: &Context) -> Vec<Vec<String>> {
     let mut rows: Vec<Vec<String>> = vec![head.chain(columns.into_iter().flatten()).chain(["trials".to_owned()]).collect()];
     let row = |question: &str, answer: &str, step: &Reply| {
         let taken = (0..names.len()).map(|set| format_value(Row::Taken, step.taken(set)));
-        let wait = step
-            .means
-            .iter()
-            .map(|means| means[Row::Wait as usize].map_or_else(String::new, |wait| format_value(Row::Wait, wait)));
+        let days = |wait: Option<f64>| wait.map_or_else(String::new, |wait| format_value(Row::Wait, wait));
+        let wait = step.means.iter().map(|means| days(means[Row::Wait as usize]));
         let n = [step.n.to_string()];
         [question.to_owned(), answer.to_owned(), names[step.best].clone()].into_iter().chain(taken).chain(wait).chain(n).collect()
     };

@@ -60,9 +60,8 @@ fn describe_changes(first: &[String], other: &[String], change: &str) -> String 
         [] => format!("The same, but {change}."),
         changed => {
             let changed = changed.join(" ");
-            let mut letters = changed.chars();
-            let first = letters.next().into_iter().flat_map(char::to_lowercase);
-            format!("The same, but {}{}", first.collect::<String>(), letters.as_str())
+            let (first, rest) = changed.split_at(changed.chars().next().map_or(0, char::len_utf8));
+            format!("The same, but {}{rest}", first.to_lowercase())
         }
     }
 }

@@ -54,15 +54,10 @@ pub fn search_space(tables: &Tables, axes: &[usize], condition: &Condition, valu
 fn is_discrete(axis: &Axis) -> bool {
     let (factor, _) = scale(axis);
     let whole = |number: &f64| (factor * number - (factor * number).round()).abs() < 1e-9;
-    let short = match &axis.levels {
-        Levels::Numbers(_, numbers) => {
-            let low = numbers.iter().copied().fold(f64::INFINITY, f64::min);
-            let high = numbers.iter().copied().fold(f64::NEG_INFINITY, f64::max);
-            factor * (high - low) <= MAX_INTEGER_RANGE && numbers.iter().all(whole)
-        }
-        Levels::Words(..) => true,
-    };
-    axis.cells.len() <= MAX_LEVELS || short
+    let Levels::Numbers(_, numbers) = &axis.levels else { return true };
+    let low = numbers.iter().copied().fold(f64::INFINITY, f64::min);
+    let high = numbers.iter().copied().fold(f64::NEG_INFINITY, f64::max);
+    axis.cells.len() <= MAX_LEVELS || factor * (high - low) <= MAX_INTEGER_RANGE && numbers.iter().all(whole)
 }
 
 /// Formats a value of an axis as it would be typed.
@@ -73,10 +68,7 @@ fn shown(axis: &Axis, number: f64) -> String {
 
 /// Returns the lower and upper end of a limit.
 pub fn ends(limit: &Limit) -> [Option<f64>; 2] {
-    match limit {
-        Limit::Between { low, high } => [*low, *high],
-        Limit::Free | Limit::Among(_) => [None, None],
-    }
+    if let Limit::Between { low, high } = *limit { [low, high] } else { [None, None] }
 }
 
 /// Returns the values of a discrete axis that a limit admits.
