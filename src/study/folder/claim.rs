@@ -11,7 +11,7 @@
 //! Starting over first records what will be run; only once that is on disk are old results removed, and only files that Folkmoot
 //! wrote (see `owned_files`). The folder itself may be a link, but no link inside it is followed.
 
-use super::file_names::{BLOCKS, EARLIER, MANIFEST, RUNS, SIDECAR};
+use super::file_names::{BLOCKS, EARLIER, MANIFEST, RUNS, SIDECAR, TIMING};
 use super::lock::Lock;
 use super::manifest::{Manifest, State};
 use super::owned_files::{self, DERIVED, Hashes, OTHERS};
@@ -233,6 +233,25 @@ impl Folder {
         }
         let hint = "`--force` replaces the results, `--out DIR` writes elsewhere";
         Err(refusal(&self.path, "files that were changed since they were written", "unmodified results", hint))
+    }
+}
+
+impl Manifest {
+    /// Writes down how it ended. The sidecar goes last: until then, everything can be made again from it.
+    ///
+    /// # Errors
+    /// When the disk refuses.
+    pub fn conclude(&mut self, folder: &Folder) -> Result<(), Error> {
+        let complete = self.status == State::Complete;
+        if complete {
+            let hashes = folder.hashes(self.sweep.is_some())?;
+            self.result_hash = Some(owned_files::hash_of(&hashes));
+            // Files that were made from the results stay known.
+            self.files.iter_mut().for_each(|files| files.extend(hashes.clone()));
+        }
+        folder.write(TIMING, self.timing().as_bytes())?;
+        self.write(folder.path())?;
+        if complete && !self.undrawn { folder.remove_sidecar() } else { Ok(()) }
     }
 }
 

@@ -1,9 +1,8 @@
 //! `manifest.json`: what was run, its inputs, its progress, and the hash of every other file in the folder.
 
-use super::file_names::{MANIFEST, TIMING};
+use super::atomic_write;
+use super::file_names::MANIFEST;
 use super::owned_files::{self, Hashes};
-use super::version::{self, FORMAT_VERSION};
-use super::{Folder, atomic_write};
 use crate::error::{Error, refusal};
 use crate::runs::{Identity, MODEL_VERSION, Status, clock, identity};
 use folkmoot_model::input::Limit;
@@ -12,6 +11,18 @@ use serde::{Deserialize, Serialize, Serializer};
 use std::io::ErrorKind;
 use std::path::Path;
 use std::sync::OnceLock;
+
+/// The format of the result folders that this build writes. It reads this format and every earlier one.
+///
+/// | format | manifest |
+/// |---|---|
+/// | 0 | one hash over all files |
+/// | 1 | adds `files`, a hash for each file |
+/// | 2 | adds `format_version`; `model_version` identifies the model |
+pub const FORMAT_VERSION: u32 = 2;
+
+/// The commit of a program that was built outside a repository.
+pub(super) const UNKNOWN: &str = "unknown";
 
 /// Who says so in a manifest of ours.
 const MADE_BY: &str = "folkmoot";
@@ -177,8 +188,7 @@ pub struct Manifest {
 impl Manifest {
     /// The manifest of a folder in which nothing has run yet.
     pub fn new(scenario: &Scenario, identity: &Identity, command: &str, replicates: u64) -> Manifest {
-        let Build { commit, rustc, target } =
-            BUILD.get().unwrap_or(&Build { commit: "unknown", rustc: "unknown", target: "unknown" });
+        let Build { commit, rustc, target } = BUILD.get().unwrap_or(&Build { commit: UNKNOWN, rustc: UNKNOWN, target: UNKNOWN });
         Manifest {
             made_by: MADE_BY.to_owned(),
             status: State::Running,
@@ -240,7 +250,7 @@ impl Manifest {
         };
         match serde_json::from_slice::<serde_json::Value>(&text) {
             Ok(value) if value["made_by"] != MADE_BY => return Ok(None),
-            Ok(value) => version::ensure_readable(&path, &value)?,
+            Ok(value) => ensure_readable(&path, &value)?,
             Err(_) => {}
         }
         let found = match serde_json::from_slice::<Manifest>(&text) {
@@ -274,23 +284,6 @@ impl Manifest {
     pub fn write(&self, folder: &Path) -> Result<(), Error> {
         let (path, text) = (folder.join(MANIFEST), self.text());
         atomic_write::fill(&path, atomic_write::writing(&path, text.as_bytes()))
-    }
-
-    /// Writes down how it ended. The sidecar goes last: until then, everything can be made again from it.
-    ///
-    /// # Errors
-    /// When the disk refuses.
-    pub fn conclude(&mut self, folder: &Folder) -> Result<(), Error> {
-        let complete = self.status == State::Complete;
-        if complete {
-            let hashes = folder.hashes(self.sweep.is_some())?;
-            self.result_hash = Some(owned_files::hash_of(&hashes));
-            // Files that were made from the results stay known.
-            self.files.iter_mut().for_each(|files| files.extend(hashes.clone()));
-        }
-        folder.write(TIMING, self.timing().as_bytes())?;
-        self.write(folder.path())?;
-        if complete && !self.undrawn { folder.remove_sidecar() } else { Ok(()) }
     }
 
     /// Whether the file of this name is as Folkmoot wrote it; see [`owned_files`]. Links are never written or followed.
@@ -340,6 +333,15 @@ impl Manifest {
         }
         table
     }
+}
+
+/// Rejects the manifest of a format newer than this build's, whatever else it contains.
+fn ensure_readable(path: &Path, manifest: &serde_json::Value) -> Result<(), Error> {
+    let Some(format) = manifest["format_version"].as_u64().filter(|format| *format > u64::from(FORMAT_VERSION)) else {
+        return Ok(());
+    };
+    let found = format!("format {format} (commit {})", manifest["commit"].as_str().unwrap_or(UNKNOWN));
+    Err(refusal(path, found, format!("a result folder of format {FORMAT_VERSION} or earlier"), "upgrade folkmoot to read it"))
 }
 
 /// An integer that any JSON reader keeps exact: a number, or text beyond 2^53.

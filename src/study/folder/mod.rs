@@ -57,7 +57,7 @@ pub use file_names::{
 };
 pub use file_stems::stems;
 pub use layout::{Entries, Entry, Layout, Stem};
-pub use manifest::{BUILD, Build, Counts, Manifest, Part, State, SweepNote};
+pub use manifest::{BUILD, Build, Counts, FORMAT_VERSION, Manifest, Part, State, SweepNote};
 pub use number::cell;
 pub use raw::{header as raw_header, refuse_missing as refuse_missing_raw};
 #[doc(hidden)]
@@ -69,4 +69,3 @@ pub use summary::{Finding, LEVEL, Statistics, known, read_back};
 pub use table::csv as csv_table;
 pub(crate) use table::csv_cell;
 pub use table_format::{Format, add_parquet, axes_for, forms, refuse as refuse_format, write_parquet};
-pub use version::FORMAT_VERSION;

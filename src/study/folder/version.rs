@@ -1,18 +1,9 @@
 //! Which format a result folder has, and which model produced its rows.
 
-use super::Manifest;
+use super::manifest::{Manifest, UNKNOWN};
 use crate::error::{Error, refusal};
 use crate::runs::MODEL_VERSION;
 use std::path::Path;
-
-/// The format of the result folders that this build writes. It reads this format and every earlier one.
-///
-/// | format | manifest |
-/// |---|---|
-/// | 0 | one hash over all files |
-/// | 1 | adds `files`, a hash for each file |
-/// | 2 | adds `format_version`; `model_version` identifies the model |
-pub const FORMAT_VERSION: u32 = 2;
 
 /// The release of format 0. It called its model 0.1.0, but its results differ from those of model 0.1.0.
 const FORMAT_0_COMMIT: &str = "1af6806";
@@ -20,11 +11,8 @@ const FORMAT_0_COMMIT: &str = "1af6806";
 /// The release of format 1, which defines model 0.1.0.
 const FORMAT_1_COMMIT: &str = "867b4b4";
 
-/// The commit of a program that was built outside a repository.
-const UNKNOWN: &str = "unknown";
-
 impl Manifest {
-    /// The folder's format; see [`FORMAT_VERSION`].
+    /// The folder's format; see [`FORMAT_VERSION`](super::FORMAT_VERSION).
     pub fn format(&self) -> u32 {
         self.format_version.unwrap_or(u32::from(self.files.is_some()))
     }
@@ -82,15 +70,6 @@ impl Manifest {
     pub(crate) fn cannot_resume(&self, folder: &Path) -> Error {
         self.model_mismatch(folder, "add runs to this folder, or start a new one with `--out DIR`; the stored rows stay readable")
     }
-}
-
-/// Rejects the manifest of a format newer than this build's, whatever else it contains.
-pub(super) fn ensure_readable(path: &Path, manifest: &serde_json::Value) -> Result<(), Error> {
-    let Some(format) = manifest["format_version"].as_u64().filter(|format| *format > u64::from(FORMAT_VERSION)) else {
-        return Ok(());
-    };
-    let found = format!("format {format} (commit {})", manifest["commit"].as_str().unwrap_or(UNKNOWN));
-    Err(refusal(path, found, format!("a result folder of format {FORMAT_VERSION} or earlier"), "upgrade folkmoot to read it"))
 }
 
 #[cfg(test)]
