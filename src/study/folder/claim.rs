@@ -189,11 +189,8 @@ impl Folder {
     /// # Errors
     /// When a file cannot be read.
     pub fn hashes(&self, of_sweep: bool) -> Result<Hashes, Error> {
-        owned_files::hashes(
-            &self.path,
-            owned_files::results(of_sweep),
-            &self.hashes.lock().unwrap_or_else(PoisonError::into_inner),
-        )
+        let known = self.hashes.lock().unwrap_or_else(PoisonError::into_inner);
+        owned_files::hashes(&self.path, owned_files::results(of_sweep), &known)
     }
 
     /// Takes the hash of the table of runs, which nobody may write any more, while others make something of it.
@@ -287,12 +284,8 @@ fn refuse_used(path: &Path, manifest: &Manifest) -> Error {
     };
     if !manifest.is_current_model() {
         let found = format!("{found}, produced by {}", manifest.describe_model());
-        return refusal(
-            path,
-            found,
-            "a new or empty folder",
-            "`--out DIR` writes elsewhere; this build cannot reproduce these results",
-        );
+        let hint = "`--out DIR` writes elsewhere; this build cannot reproduce these results";
+        return refusal(path, found, "a new or empty folder", hint);
     }
     let hint = "`--resume` continues them, `--force` replaces them, `--out DIR` writes elsewhere";
     refusal(path, found, "a new or empty folder", hint)

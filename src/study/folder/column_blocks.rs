@@ -94,9 +94,8 @@ impl Blocks {
         }
         let words: Vec<u64> = std::iter::once(length).chain(journal::words(&bytes)).collect();
         let Some(body) = journal::whole(&words) else { return Ok(None) };
-        let columns: Vec<(u64, u64)> = (0..self.fields).map(|field| (body[1 + 2 * field], body[2 + 2 * field])).collect();
         let mut rows = vec![0; self.rows * self.fields];
-        for (field, (place, value)) in columns.iter().enumerate() {
+        for (field, [place, value]) in body[1..].as_chunks::<2>().0[..self.fields].iter().enumerate() {
             for row in 0..self.rows {
                 rows[row * self.fields + field] = if *place == 0 { *value } else { body[*place as usize + row] };
             }
@@ -123,9 +122,6 @@ impl Blocks {
     /// # Errors
     /// When the file cannot be read.
     pub fn columns(&self, blocks: Range<usize>, columns: &Range<usize>, values: &mut [Vec<f64>]) -> io::Result<()> {
-        if blocks.is_empty() {
-            return Ok(());
-        }
         // Columns that follow each other lie side by side: one reading for their places, and one for all of them.
         let (mut places, mut bytes) = (vec![0; 16 * columns.len()], Vec::new());
         for start in blocks.map(|block| self.start(block)) {

@@ -35,7 +35,8 @@ pub fn write(from: &Path, axes: &Axes, file: &mut File) -> Result<(), Error> {
     let mut reader = csv::ReaderBuilder::new().from_path(from).map_err(read)?;
     let names: Vec<String> = reader.headers().map_err(read)?.iter().map(unguarded).map(str::to_owned).collect();
     let mut columns: Vec<ColumnBuffer> = names.iter().map(|name| ColumnBuffer::new(holds(name, axes))).collect();
-    let writing = |error: ParquetError| Error::io("write as Parquet", from)(io::Error::other(error));
+    let failed = |error: io::Error| Error::io("write as Parquet", from)(error);
+    let writing = |error: ParquetError| failed(io::Error::other(error));
     let mut out = BufWriter::new(file);
     let schema = schema(&names, &columns).map_err(writing)?;
     let mut writer = SerializedFileWriter::new(&mut out, schema, Arc::new(properties(&names, &columns))).map_err(writing)?;
@@ -57,15 +58,12 @@ pub fn write(from: &Path, axes: &Axes, file: &mut File) -> Result<(), Error> {
             break;
         }
         for (column, cell) in columns.iter_mut().zip(row.iter().map(unguarded)) {
-            column
-                .push(cell)
-                .ok_or_else(|| Error::io("write as Parquet", from)(io::Error::other(format!("`{cell}` is not a number"))))?;
+            column.push(cell).ok_or_else(|| failed(io::Error::other(format!("`{cell}` is not a number"))))?;
         }
         n += 1;
     }
     writer.close().map_err(writing)?;
-    out.into_inner().map_err(|error| Error::io("write as Parquet", from)(error.into_error()))?;
-    Ok(())
+    out.into_inner().map(drop).map_err(|error| failed(error.into_error()))
 }
 
 /// What a column holds, by its name.

@@ -15,6 +15,7 @@ use std::ops::Range;
 const IMBALANCE: &str = "power_imbalance";
 
 /// Decisions in which each group was decisive, over the runs of one scenario.
+#[derive(Default)]
 pub struct Decisiveness {
     fair: Vec<f64>,
     /// Column of the metric.
@@ -33,9 +34,7 @@ impl Decisiveness {
     /// Nothing seen yet; `columns` are those of the scenario, with their numbers in the table.
     pub fn new<'c>(scenario: &Scenario, columns: impl IntoIterator<Item = (usize, &'c Column)>) -> Decisiveness {
         let fair = Groups::fair_split(scenario);
-        let all = vec![0.0; fair.len()];
-        let (shares, decisions) = (Vec::new(), Vec::new());
-        let mut pooled = Decisiveness { fair, place: None, shares, decisions, all, without: Some(Vec::new()) };
+        let mut pooled = Decisiveness { all: vec![0.0; fair.len()], fair, without: Some(Vec::new()), ..Decisiveness::default() };
         for (place, column) in columns {
             match column.family() {
                 Some("decisive_share_<group>") => pooled.shares.push(place),

@@ -37,8 +37,7 @@ pub fn write(folder: &Folder, rows: &Rows, order: &[u32], threads: &ThreadPool) 
                 Vec::new()
             });
             let lines = |(row, head): (usize, &String)| {
-                let cells = values.iter().map(|values| values[row]);
-                lines(layout, (head, order[first + row] as usize), cells)
+                lines(layout, (head, order[first + row] as usize), values.iter().map(|values| values[row]))
             };
             let texts: Vec<String> = threads.install(|| heads.par_iter().enumerate().map(lines).collect());
             for text in texts {

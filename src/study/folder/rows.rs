@@ -22,6 +22,9 @@ use std::path::Path;
 /// Values held in memory at once while the tables of the end are made: 1 MB, or one column for each that is asked for.
 const VALUES_AT_ONCE: usize = 1 << 17;
 
+/// Tells whether a run is the next one in the schedule.
+type IsDue<'f> = &'f mut dyn FnMut(&Run) -> bool;
+
 /// The rows of a run under way.
 pub struct Rows {
     layout: Layout,
@@ -178,9 +181,9 @@ impl Rows {
     }
 
     /// Reads how much of the files is whole and alike.
-    fn keep_common(&mut self, due: &mut dyn FnMut(&Run) -> bool) -> io::Result<Common> {
+    fn keep_common(&mut self, due: IsDue) -> io::Result<Common> {
         let mut table = BufReader::with_capacity(1 << 16, File::open(&self.table.path)?);
-        let head = self.layout.header.clone();
+        let head = &self.layout.header;
         if !begins_with(&mut table, head.as_bytes())? {
             return Ok(Common::default());
         }
@@ -209,13 +212,7 @@ impl Rows {
     }
 
     /// Keeps a row if the table says the same and it has its turn.
-    fn keep_row(
-        &mut self,
-        row: &[u64],
-        table: &mut impl Read,
-        due: &mut dyn FnMut(&Run) -> bool,
-        common: &mut Common,
-    ) -> io::Result<bool> {
+    fn keep_row(&mut self, row: &[u64], table: &mut impl Read, due: IsDue, common: &mut Common) -> io::Result<bool> {
         let run = journal::run_of(row, self.layout.n_metrics).filter(|run| run.point < self.layout.stems.len());
         let Some(run) = run else { return Ok(false) };
         let line = self.layout.row(&run);

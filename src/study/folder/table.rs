@@ -15,9 +15,8 @@ pub fn csv_cell(text: &str) -> String {
 pub fn csv<R: IntoIterator<Item = String>>(rows: impl IntoIterator<Item = R>) -> Vec<u8> {
     let mut writer = csv::WriterBuilder::new().flexible(false).from_writer(Vec::new());
     for row in rows {
-        writer
-            .write_record(row.into_iter().map(|cell| guarded(&cell).into_owned()))
-            .expect("rows are equally long and memory does not fail");
+        let cells = row.into_iter().map(|cell| guarded(&cell).into_owned());
+        writer.write_record(cells).expect("rows are equally long and memory does not fail");
     }
     writer.into_inner().expect("memory does not fail")
 }

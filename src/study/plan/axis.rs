@@ -47,12 +47,10 @@ impl Axis {
         let levels = match node.get_ref() {
             DeValue::Array(values) => Domain::Listed(values.iter().map(|node| value(document, node)).collect::<Result<_, _>>()?),
             DeValue::Table(table) => spread(document, node, table, above)?,
-            DeValue::String(_) | DeValue::Integer(_) | DeValue::Float(_) | DeValue::Boolean(_) | DeValue::Datetime(_) => {
-                let problem =
-                    document.problem(Some(node.span()), "expected a list of values, a range or a distribution, found one value");
-                return Err(problem
-                    .hint("a list has brackets, as in `[1, 2]`; a value that does not vary belongs in the scenario")
-                    .into());
+            _ => {
+                let message = "expected a list of values, a range or a distribution, found one value";
+                let hint = "a list has brackets, as in `[1, 2]`; a value that does not vary belongs in the scenario";
+                return Err(document.problem(Some(node.span()), message).hint(hint).into());
             }
         };
         if matches!(&levels, Domain::Listed(values) if values.is_empty()) {

@@ -53,10 +53,8 @@ pub fn called(paths: &[&str], names: &BTreeMap<String, String>) -> Vec<String> {
 /// The first word of a path that none of its namesakes has in that place.
 fn apart<'a>(path: &'a str, namesakes: &[&str]) -> Option<&'a str> {
     let others = || namesakes.iter().filter(|other| **other != path);
-    path.split('.')
-        .enumerate()
-        .find(|(at, word)| others().all(|other| other.split('.').nth(*at) != Some(word)))
-        .map(|(_, word)| word)
+    let is_unique = |(at, word): &(usize, &str)| others().all(|other| other.split('.').nth(*at) != Some(*word));
+    path.split('.').enumerate().find(is_unique).map(|(_, word)| word)
 }
 
 fn own(path: &str, names: &BTreeMap<String, String>) -> Option<String> {

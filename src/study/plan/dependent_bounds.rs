@@ -60,16 +60,12 @@ impl Between {
                 (table.get("from"), table.get("to"), Some(table.get("step").filter(|_| table.len() == 3).ok_or_else(missing)?))
             }
         };
-        let step = match step {
-            None => None,
-            Some(step) => {
-                let refused = || {
-                    wrong(step, "expected a step above 0".to_owned())
-                        .hint("write a plain number, and its unit as in `unit = \"days\"`")
-                };
-                Some(plain(step).filter(|step| *step > 0.0).ok_or_else(refused)?)
-            }
+        let read_step = |step: &Node| -> Result<f64, Problems> {
+            let hint = "write a plain number, and its unit as in `unit = \"days\"`";
+            let refused = || wrong(step, "expected a step above 0".to_owned()).hint(hint).into();
+            plain(step).filter(|step| *step > 0.0).ok_or_else(refused)
         };
+        let step = step.map(read_step).transpose()?;
         let bound = |node: Option<&Node>| -> Result<Bound, Problems> {
             let node = node.ok_or_else(missing)?;
             let DeValue::String(word) = node.get_ref() else {

@@ -140,10 +140,8 @@ fn even(n: usize, dimensions: usize) -> Result<usize, Wrong> {
         return Err((found, "`latin_hypercube` has no such limit; `morris` shows which axes can be left out"));
     }
     if !n.is_power_of_two() {
-        return Err((
-            format!("expected a power of two, found {n} samples"),
-            "Sobol' points are evenly spread only in blocks of 2, 4, 8, 16 ...",
-        ));
+        let hint = "Sobol' points are evenly spread only in blocks of 2, 4, 8, 16 ...";
+        return Err((format!("expected a power of two, found {n} samples"), hint));
     }
     Ok(n)
 }

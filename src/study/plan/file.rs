@@ -114,13 +114,10 @@ impl<'t> Experiment<'t> {
     /// Everything that is wrong with it, each with its place; nothing of the scenario is looked at.
     pub fn read(path: &Path, shown: &'t str, text: &'t str, instead: Instead) -> Result<Experiment<'t>, Problems> {
         let mut document = Document::parse(shown, text)?;
-        if !document.root.contains_key("scenario")
-            && ["people", "bodies", "decisions"].iter().any(|key| document.root.contains_key(*key))
-        {
-            let problem = document.problem(None, "expected an experiment, found a scenario");
-            return Err(problem
-                .hint("`folkmoot run` runs it; `folkmoot new --experiment` writes an experiment to start from")
-                .into());
+        let has = |key: &str| document.root.contains_key(key);
+        if !has("scenario") && ["people", "bodies", "decisions"].into_iter().any(has) {
+            let hint = "`folkmoot run` runs it; `folkmoot new --experiment` writes an experiment to start from";
+            return Err(document.problem(None, "expected an experiment, found a scenario").hint(hint).into());
         }
         let node = Spanned::new(0..0, DeValue::Table(document.root.clone()));
         let mut top = Top::deserialize(ValueDeserializer::from(node)).map_err(|error| document.worded(&error, None))?;
@@ -140,15 +137,8 @@ impl<'t> Experiment<'t> {
                 document.problem(Some(axis.span.clone()), format!("the path `{}` is both a lever and a world", axis.path));
             return Err(problem.hint("keep it under `[levers]` if you can choose it, and under `[worlds]` if you cannot").into());
         }
-        Ok(Experiment {
-            name: path.file_stem().map_or_else(String::new, |stem| stem.to_string_lossy().into_owned()),
-            scenario: folder.join(top.scenario.get_ref()),
-            top,
-            baseline,
-            levers,
-            worlds,
-            document,
-        })
+        let name = path.file_stem().unwrap_or_default().to_string_lossy().into_owned();
+        Ok(Experiment { name, scenario: folder.join(top.scenario.get_ref()), top, baseline, levers, worlds, document })
     }
 
     /// The text of the scenario.
@@ -202,11 +192,8 @@ const REPORT_EVERY: &str = "report_every";
 /// The problem of a metric that is not there.
 pub fn no_metric(document: &Document, id: &str, span: Option<Range<usize>>, known: &[&str]) -> Problems {
     let problem = document.problem(span, format!("there is no metric `{id}`"));
-    match nearest_or_all(id, known).filter(|_| known.len() > 1).filter(|hint| hint.starts_with("did")) {
-        Some(hint) => problem.hint(hint),
-        None => problem.hint("`folkmoot metrics SCENARIO` lists them"),
-    }
-    .into()
+    let suggestion = nearest_or_all(id, known).filter(|hint| known.len() > 1 && hint.starts_with("did"));
+    problem.hint(suggestion.as_deref().unwrap_or("`folkmoot metrics SCENARIO` lists them")).into()
 }
 
 /// The setting of the levers under a key, as it stands in the file.

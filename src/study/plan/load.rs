@@ -30,16 +30,13 @@ impl Plan {
         let base = Scenario::load_of_any_size_with_warnings(&experiment.scenario, &experiment.edits(None));
         let place = |found: Problems| Problems(found.0.into_iter().map(|problem| experiment.placed(problem)).collect());
         let (base, warnings) = base.map_err(place)?;
+        // A drafting error of the scenario may be one that the axes replace; what concerns reading it holds at every point.
+        let warnings = warnings.into_iter().filter(|warning| warning.flaw.is_none());
         let mut plan = Plan {
             name: experiment.name.clone(),
             question: experiment.top.question.clone(),
             axes: axis_heads(&experiment, &base)?,
-            // A drafting error of the scenario may be one that the axes replace; what concerns reading it holds at every point.
-            warnings: experiment
-                .warnings()
-                .into_iter()
-                .chain(warnings.into_iter().filter(|warning| warning.flaw.is_none()))
-                .collect(),
+            warnings: experiment.warnings().into_iter().chain(warnings).collect(),
             lists_worlds: !experiment.worlds.design.samples(),
             copies: stored_inputs::of(&text, &source, &base, &experiment),
             ..Plan::without_points(base, experiment.top.replicates.clone())
@@ -114,11 +111,6 @@ fn axis_heads(experiment: &Experiment, base: &Scenario) -> Result<Vec<AxisHead>,
         names.insert(end.get_ref().clone(), name.clone());
     }
     let roles = experiment.levers.axes.iter().map(|_| Role::Lever).chain(std::iter::repeat(Role::World));
-    let head = |((path, name), role): ((&&str, String), Role)| AxisHead {
-        path: (*path).to_owned(),
-        short: short(path, &paths),
-        name,
-        role,
-    };
-    Ok(paths.iter().zip(called(&paths, &names)).zip(roles).map(head).collect())
+    let axes = paths.iter().zip(called(&paths, &names)).zip(roles);
+    Ok(axes.map(|((&path, name), role)| AxisHead { path: path.to_owned(), short: short(path, &paths), name, role }).collect())
 }

@@ -58,17 +58,10 @@ impl Provenance {
         let (way, inputs, groups) = match (levers.is_for_sensitivity(), worlds.is_for_sensitivity()) {
             (true, true) => {
                 let hint = "put all axes into one of the two tables, and sweep again";
-                return Err(refusal(
-                    path,
-                    "a design for levers and another for worlds",
-                    "a single Morris or Saltelli design",
-                    hint,
-                ));
+                let found = "a design for levers and another for worlds";
+                return Err(refusal(path, found, "a single Morris or Saltelli design", hint));
             }
-            (false, false) => {
-                let all = Group { at: String::new(), rows: (0..rows.len()).collect() };
-                (Way::Given, 0..n_axes, vec![all])
-            }
+            (false, false) => (Way::Given, 0..n_axes, vec![Group { at: String::new(), rows: (0..rows.len()).collect() }]),
             (is_levers, _) => {
                 let settings = [settings(levers, seed, path)?, settings(worlds, seed, path)?];
                 let paths: Vec<&str> = experiment.axes().map(|axis| axis.path.as_str()).collect();

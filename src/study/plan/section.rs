@@ -102,10 +102,8 @@ fn axes(document: &Document, at: (&str, Range<usize>), node: &Node, found: &mut 
     if report::is_full(problems, Severity::Error) || found.len() > MAX_AXES {
         return;
     }
-    if let Some(table) = node.get_ref().as_table().filter(|table| leads_on(table)) {
-        let mut inside: Vec<_> = table.iter().collect();
-        inside.sort_by_key(|(key, _)| key.span().start);
-        for (key, node) in inside {
+    if node.get_ref().as_table().is_some_and(leads_on) {
+        for (key, node) in entries(node) {
             axes(document, (&format!("{path}.{}", key.get_ref()), key.span()), node, found, problems);
         }
         return;

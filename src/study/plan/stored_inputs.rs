@@ -15,14 +15,14 @@ pub const SCENARIO: &str = "scenario.toml";
 /// Experiment and scenario, with what they take from other files and from the command line written out.
 pub fn of(text: &str, source: &str, base: &Scenario, experiment: &Experiment) -> [String; 2] {
     let mut document = text.parse::<DocumentMut>().expect("it was read before");
-    replace(&mut document, "scenario", value(SCENARIO));
+    replace(&mut document, "scenario", SCENARIO.into());
     // Where it is varied, the scenario's own says how the design is drawn.
     let varied = experiment.axes().any(|axis| axis.path == "seed");
     if let Some(seed) = seed_as_toml(base.seed).parse::<Value>().ok().filter(|_| !varied) {
-        replace(&mut document, "seed", value(seed));
+        replace(&mut document, "seed", seed);
     }
     if let Replicates::Fixed(n) = experiment.top.replicates {
-        replace(&mut document, "replicates", value(i64::try_from(n).unwrap_or(i64::MAX)));
+        replace(&mut document, "replicates", i64::try_from(n).unwrap_or(i64::MAX).into());
     }
     for (name, section) in [("levers", &experiment.levers), ("worlds", &experiment.worlds)] {
         if matches!(section.design, Design::Table(_)) {
@@ -33,16 +33,11 @@ pub fn of(text: &str, source: &str, base: &Scenario, experiment: &Experiment) ->
 }
 
 /// Puts a value in the place of another and keeps the comments around it.
-fn replace(document: &mut DocumentMut, key: &str, new: Item) {
-    let old = document.get(key).and_then(Item::as_value).map(|old| old.decor().clone());
-    let Ok(mut new) = new.into_value() else { return };
-    if let Some(decor) = old {
-        *new.decor_mut() = decor;
+fn replace(document: &mut DocumentMut, key: &str, mut new: Value) {
+    if let Some(old) = document.get(key).and_then(Item::as_value) {
+        *new.decor_mut() = old.decor().clone();
     }
-    match document.get_mut(key) {
-        Some(place) => *place = Item::Value(new),
-        None => drop(document.insert(key, Item::Value(new))),
-    }
+    document[key] = Item::Value(new);
 }
 
 /// The rows of a table as axes that are zipped.

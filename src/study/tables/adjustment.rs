@@ -117,10 +117,7 @@ fn inputs(tables: &Tables, settings: &Settings, draws: &[Vec<Draw>]) -> Vec<Vec<
         match numbers {
             _ if words.len() < 2 => {}
             Some(numbers) => inputs.push(numbers),
-            None => {
-                let of = |word: &&str| cells().map(|cell| f64::from(u8::from(cell == *word))).collect();
-                inputs.extend(words.iter().skip(1).map(of));
-            }
+            None => inputs.extend(words.iter().skip(1).map(|word| cells().map(|cell| f64::from(cell == *word)).collect())),
         }
     }
     for input in &mut inputs {

@@ -2,6 +2,7 @@
 
 use crate::plan::Role;
 use folkmoot_model::scenario::{Scale, quantity};
+use std::collections::BTreeSet;
 
 /// The values of an axis, point by point.
 #[derive(Clone, Debug, PartialEq)]
@@ -32,12 +33,8 @@ pub struct Axis {
 impl Axis {
     /// Reads the cells of an axis, one per point.
     pub fn of(path: &str, [short, name]: [String; 2], role: Role, cells: &[&str]) -> Axis {
-        let mut distinct: Vec<&str> = Vec::new();
-        for cell in cells {
-            if !distinct.contains(cell) {
-                distinct.push(cell);
-            }
-        }
+        let mut seen = BTreeSet::new();
+        let mut distinct: Vec<&str> = cells.iter().copied().filter(|cell| seen.insert(*cell)).collect();
         let levels = numbers(cells).unwrap_or_else(|| {
             let which = |cell: &&str| distinct.iter().position(|known| known == cell).unwrap_or(0);
             Levels::Words(distinct.iter().map(|cell| (*cell).to_owned()).collect(), cells.iter().map(which).collect())
@@ -71,18 +68,9 @@ impl Axis {
 /// All cells as numbers of one scale. A plain number beside shares is a share.
 fn numbers(cells: &[&str]) -> Option<Levels> {
     let read: Vec<(Scale, f64)> = cells.iter().map(|cell| quantity(cell)).collect::<Option<_>>()?;
-    let mut scales: Vec<Scale> = Vec::new();
-    for (scale, _) in &read {
-        if !scales.contains(scale) {
-            scales.push(*scale);
-        }
-    }
-    let scale = match scales.as_slice() {
-        [only] => *only,
-        [Scale::Plain, Scale::Share] | [Scale::Share, Scale::Plain] => Scale::Share,
-        _ => return None,
-    };
-    Some(Levels::Numbers(scale, read.into_iter().map(|(_, number)| number).collect()))
+    let scale = if read.iter().any(|(scale, _)| *scale == Scale::Share) { Scale::Share } else { read.first()?.0 };
+    let fits = read.iter().all(|(own, _)| *own == scale || (*own, scale) == (Scale::Plain, Scale::Share));
+    fits.then(|| Levels::Numbers(scale, read.into_iter().map(|(_, number)| number).collect()))
 }
 
 #[cfg(test)]

@@ -26,38 +26,27 @@ impl From<&Column> for Measure {
 impl Measure {
     /// What the registry knows of an id; a metric of one group or kind goes by the beginning of its id.
     pub fn of(id: &str) -> Measure {
-        let known = |unit: Option<Unit>, better: Better, definition: &str| Measure {
-            id: id.to_owned(),
-            unit,
-            better,
-            definition: definition.to_owned(),
-        };
-        if let Some(metric) = metrics::all().find(|metric| metric.id == id) {
-            return known(Some(metric.unit), metric.better, metric.definition);
-        }
+        let metric = metrics::all().find(|metric| metric.id == id);
         let begins = |family: &&metrics::Family| {
             family.id.split_once('<').is_some_and(|(start, _)| id.strip_prefix(start).is_some_and(|rest| !rest.is_empty()))
         };
         // Of two beginnings the longer one says more.
-        match families().filter(begins).max_by_key(|family| family.id.len()) {
-            Some(family) => known(Some(family.unit), family.better, family.definition),
-            None => known(None, Better::Neither, ""),
-        }
+        let (unit, better, definition) = match (metric, families().filter(begins).max_by_key(|family| family.id.len())) {
+            (Some(metric), _) => (Some(metric.unit), metric.better, metric.definition),
+            (None, Some(family)) => (Some(family.unit), family.better, family.definition),
+            (None, None) => (None, Better::Neither, ""),
+        };
+        Measure { id: id.to_owned(), unit, better, definition: definition.to_owned() }
     }
 
     /// What kind of number each run gives. Without a unit it goes by the values: 0 and 1 alone are no and yes.
     pub fn kind(&self, values: impl Iterator<Item = f64>) -> Kind {
-        match self.unit {
-            Some(unit) => unit.kind(),
-            None => {
-                let (mut some, mut yes_no) = (false, true);
-                for value in values {
-                    some = true;
-                    yes_no &= value.abs() < 1e-12 || (value - 1.0).abs() < 1e-12;
-                }
-                if some && yes_no { Kind::YesNo } else { Kind::Mean }
-            }
+        if let Some(unit) = self.unit {
+            return unit.kind();
         }
+        let mut values = values.peekable();
+        let yes_no = values.peek().is_some() && values.all(|value| value.abs() < 1e-12 || (value - 1.0).abs() < 1e-12);
+        if yes_no { Kind::YesNo } else { Kind::Mean }
     }
 
     /// What people call it.

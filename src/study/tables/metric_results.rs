@@ -84,15 +84,14 @@ pub fn answer(tables: &Tables, settings: &Settings, metric: usize, values: &[Opt
     let sights = sights(&summaries, more, LEVEL, compare);
     let zone = zone(measure, summaries[question.baseline], question.zone);
     let near = more.zip(zone).map_or_else(Vec::new, |(more, zone)| near(&sights, more, zone));
+    let has_worlds = matches!(settings.over, Over::Listed | Over::Worlds);
     Answer {
         metric,
         runs: (0..settings.len()).map(|setting| runs(tables, settings, setting, values)).collect(),
         medians,
         contrasts: contrasts(settings.len(), question.baseline, compare),
         near,
-        worlds: more
-            .filter(|_| matches!(settings.over, Over::Listed | Over::Worlds))
-            .map_or_else(Vec::new, |more| worst(settings, &column, more)),
+        worlds: more.filter(|_| has_worlds).map_or_else(Vec::new, |more| worst(settings, &column, more)),
         sights,
         zone,
     }

@@ -37,7 +37,6 @@ pub use trend::{Course, course, scale};
 use crate::error::Error;
 use crate::plan::{Role, ends_in};
 use folkmoot_base::stats::Crossing;
-use std::collections::BTreeMap;
 use std::path::PathBuf;
 
 /// A point of a design: one setting of all axes.
@@ -103,12 +102,8 @@ impl Tables {
                 let cells = self.axes.iter().zip(&self.points[*point].cells);
                 cells.filter(|(axis, _)| axis.role == role).map(|(_, cell)| cell.as_str()).collect::<Vec<&str>>()
             };
-            let mut known = BTreeMap::new();
-            let mut number = |point: &usize| {
-                let next = known.len();
-                *known.entry(of_role(point)).or_insert(next)
-            };
-            points.iter().map(&mut number).collect::<Vec<usize>>()
+            let mut numbering = settings::Numbering::default();
+            points.iter().map(|point| numbering.number(of_role(point))).collect::<Vec<usize>>()
         };
         let worlds = numbered(Role::World);
         Crossing::of(numbered(Role::Lever).into_iter().zip(worlds).map(|(setting, world)| [setting, world]).collect(), runs)

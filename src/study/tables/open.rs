@@ -36,12 +36,12 @@ impl Tables {
         }
         let table = folder.join(POINTS);
         let listed = if table.is_file() { Some(points(&table, runs.place(SEED).is_some())?) } else { None };
-        let (paths, mut points) = match listed {
+        let (paths, points) = match listed {
             Some((paths, points)) => (paths, Some(points)),
             None => (runs.header.iter().filter(|name| dictionary.role(name).is_some()).cloned().collect(), None),
         };
-        let found = rows(&path, &runs, &paths, points.as_deref(), &dictionary)?;
-        let points = points.take().unwrap_or(found.points);
+        let found = rows(&runs, &paths, points.as_deref(), &dictionary)?;
+        let points = points.unwrap_or(found.points);
         if found.rows.is_empty() {
             let text = if found.failed > 0 { "only runs that failed" } else { "no row" };
             return Err(refusal(&path, text, "at least one run", "run it again"));
@@ -173,13 +173,8 @@ struct Inventory {
 }
 
 /// Reads point, replicate and status of each row. Without a table of points, points are those of the rows.
-fn rows(
-    path: &Path,
-    runs: &Cells,
-    paths: &[String],
-    points: Option<&[Point]>,
-    dictionary: &Dictionary,
-) -> Result<Inventory, Error> {
+fn rows(runs: &Cells, paths: &[String], points: Option<&[Point]>, dictionary: &Dictionary) -> Result<Inventory, Error> {
+    let path = runs.path.as_path();
     let [point, replicate, status] = ["point", "replicate", "status"].map(|name| runs.place(name));
     if points.is_some() && point.is_none() {
         return Err(read::no_column(path, "point", &runs.header));
@@ -270,8 +265,7 @@ fn axes(
     let shorts: Vec<String> = words.iter().map(|path| short(path, &words)).collect();
     let called = called(&words, names);
     let named = |place: usize| worlds.iter().any(|word| *word == paths[place] || *word == shorts[place]);
-    if let Some(word) = worlds.iter().find(|word| (0..paths.len()).all(|place| **word != paths[place] && **word != shorts[place]))
-    {
+    if let Some(word) = worlds.iter().find(|word| !paths.contains(word) && !shorts.contains(word)) {
         return Err(super::settings::no_axis("--worlds", word, &words));
     }
     let axis = |place: usize| {

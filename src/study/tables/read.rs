@@ -12,7 +12,8 @@ const VALUES_AT_ONCE: usize = 16 << 20;
 
 /// A table on disk.
 pub struct Cells {
-    path: PathBuf,
+    /// Where it is.
+    pub path: PathBuf,
     /// Names of its columns.
     pub header: Vec<String>,
 }

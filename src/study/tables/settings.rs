@@ -25,7 +25,6 @@ use folkmoot_base::stats::{
     Error as Stray, Kind, Paired, Summary, apart, apart_yes_no, are_yes_no, one_way, paired, paired_yes_no,
 };
 use folkmoot_model::scenario::{NONE, UNCHANGED, nearest_or_all, quantity, shown};
-use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// What a mean is over.
@@ -115,30 +114,25 @@ impl Settings {
         points: impl Iterator<Item = (&'p [String], Option<String>)>,
         listed: bool,
     ) -> Settings {
-        let (mut settings, mut blocks) = (Numbers::default(), Numbers::default());
-        let (mut worlds, mut besides) = (Numbers::default(), Numbers::default());
+        let (mut settings, mut blocks) = (Numbering::default(), Numbering::default());
+        let (mut worlds, mut besides) = (Numbering::default(), Numbering::default());
         let (mut cells, mut first, mut places): (Vec<Vec<String>>, Vec<usize>, Vec<Vec<Place>>) = Default::default();
         for (point, (values, seed)) in points.enumerate() {
             let of = |wanted: &dyn Fn(usize) -> bool| -> Vec<&'p str> {
                 (0..roles.len()).filter(|&axis| wanted(axis)).map(|axis| values[axis].as_str()).collect()
             };
-            let world = match seed {
-                Some(seed) => worlds.of(vec![seed.into()]),
-                None => worlds
-                    .of(of(&|axis| !by.contains(&axis) && roles[axis] == Some(Role::World)).into_iter().map(Cow::from).collect()),
-            };
-            let others = of(&|axis| !by.contains(&axis) && roles[axis].is_some());
-            let block = blocks.of(others.iter().map(|cell| Cow::from(*cell)).chain([world.to_string().into()]).collect());
+            let others = |role: Role| of(&|axis| !by.contains(&axis) && roles[axis] == Some(role));
+            let world = worlds
+                .number(seed.map_or_else(|| others(Role::World).into_iter().map(str::to_owned).collect(), |seed| vec![seed]));
+            let block = blocks.number((of(&|axis| !by.contains(&axis) && roles[axis].is_some()), world));
             let inside: Vec<&str> = by.iter().map(|&axis| values[axis].as_str()).collect();
-            let setting = settings.of(inside.iter().map(|cell| Cow::from(*cell)).collect());
+            let setting = settings.number(inside.clone());
             if setting == cells.len() {
                 cells.push(inside.into_iter().map(str::to_owned).collect());
                 first.push(point);
                 places.push(Vec::new());
             }
-            let levers = of(&|axis| !by.contains(&axis) && roles[axis] == Some(Role::Lever));
-            let beside = besides.of(levers.into_iter().map(Cow::from).collect());
-            places[setting].push(Place { block, world, beside, point });
+            places[setting].push(Place { block, world, beside: besides.number(others(Role::Lever)), point });
         }
         places.iter_mut().for_each(|places| places.sort_by_key(|place| place.block));
         let differing = |of: fn(&Place) -> usize| {
@@ -217,12 +211,9 @@ impl Settings {
         match self.n_beside {
             [_, 0 | 1] => String::new(),
             [least, most] if least == most => format!("each averaged over {most} settings of the other levers"),
-            [least, most] => {
-                format!(
-                    "each averaged over {least} to {most} settings of the other levers, differences over those that both \
-                     have"
-                )
-            }
+            [least, most] => format!(
+                "each averaged over {least} to {most} settings of the other levers, differences over those that both have"
+            ),
         }
     }
 }
@@ -289,10 +280,10 @@ fn means<const N: usize>(mut values: Vec<(u64, [f64; N])>) -> Vec<(u64, [f64; N]
 
 /// Numbers given to what is met, in the order in which it is met.
 #[derive(Default)]
-struct Numbers<'t>(BTreeMap<Vec<Cow<'t, str>>, usize>);
+pub(super) struct Numbering<K>(BTreeMap<K, usize>);
 
-impl<'t> Numbers<'t> {
-    fn of(&mut self, met: Vec<Cow<'t, str>>) -> usize {
+impl<K: Ord> Numbering<K> {
+    pub(super) fn number(&mut self, met: K) -> usize {
         let next = self.0.len();
         *self.0.entry(met).or_insert(next)
     }

@@ -40,10 +40,7 @@ impl Tables {
                 let text = &row[places[idx]];
                 number(text).map_err(|()| read::no_number(&path, NUMBERS[idx], line, text))
             };
-            let mut quantiles = [None; 5];
-            for (idx, quantile) in quantiles.iter_mut().enumerate() {
-                *quantile = cell(2 + idx)?;
-            }
+            let quantiles = [cell(2)?, cell(3)?, cell(4)?, cell(5)?, cell(6)?];
             found[wanted][point].push((cell(7)?.unwrap_or(0.0), Date::new(cell(0)?.unwrap_or(0.0), cell(1)?, quantiles)));
             Ok(())
         })?;

@@ -24,6 +24,8 @@ const ANY: &str = "of the metric";
 const SHARE: [&str; 2] = ["share", "0 to 1"];
 pub const COUNT: [&str; 2] = ["count", "whole, 0 and up"];
 const TEXT: [&str; 2] = ["", "text"];
+const DAYS: [&str; 2] = ["days", "0 and up"];
+const DELTA: [&str; 2] = [ANY, "any"];
 const METRIC: [&str; 2] = [ANY, ANY];
 
 const fn key(name: &'static str, [unit, range]: [&'static str; 2], definition: &'static str) -> Definition {
@@ -43,6 +45,16 @@ const METHODS: &str = "Method of the interval: `wilson` for a proportion of runs
     limited to 0 to 1 for a share), `exact_bound` (one-sided) if every run had 0 or every run had 1, \
     `jackknife` (Tukey; leaving out one run at a time) for a value pooled over all runs.";
 
+// Columns that several tables share.
+const VARIANCE_RATIO: Definition = number(
+    "variance_ratio",
+    ["", "0 and up"],
+    "Variance of the difference between independent runs divided by that between paired runs: the factor by \
+             which common random numbers reduce the runs needed.",
+);
+const METRIC_ID: Definition = key("metric", TEXT, "Id of the metric.");
+const METRIC_UNIT: Definition = note("unit", "Unit of the metric.");
+
 /// What a run leaves.
 pub const OF_RUNS: &[Definition] = &[
     key("run_id", TEXT, "Hash of point, replicate and model version: the same run has the same id everywhere."),
@@ -61,7 +73,7 @@ pub const OF_RUNS: &[Definition] = &[
 
 /// What many runs of one scenario leave at reporting dates.
 pub const OF_SERIES: &[Definition] = &[
-    key("day", ["days", "0 and up"], "Reporting date, days since the start."),
+    key("day", DAYS, "Reporting date, days since the start."),
     key("metric", TEXT, "Id of the metric, computed from the start of the run to the date."),
     number("n", COUNT, "Number of runs with a value at the date."),
     number("mean", METRIC, "Mean over the runs with a value."),
@@ -77,13 +89,13 @@ pub const OF_RAW: &[Definition] = &[
     key("run_id", TEXT, "Id of the run, as in `runs.csv`."),
     key("point", TEXT, "Id of the run's design point."),
     key("replicate", COUNT, "Replicate index of the run."),
-    key("day", ["days", "0 and up"], "Reporting date, days since the start."),
+    key("day", DAYS, "Reporting date, days since the start."),
 ];
 
 /// What many runs say together, or the worlds that a setting of levers meets, which count alike.
 pub const OF_SUMMARY: &[Definition] = &[
-    key("metric", TEXT, "Id of the metric."),
-    note("unit", "Unit of the metric."),
+    METRIC_ID,
+    METRIC_UNIT,
     number("n", COUNT, "Number of runs with a value; for a setting in several worlds, the number of worlds."),
     number("mean", METRIC, "Mean of the `n` values; if `method` is `jackknife`, the value pooled over all runs."),
     number("sd", [ANY, "0 and up"], "Standard deviation of the `n` values."),
@@ -104,7 +116,7 @@ pub const OF_STAGES: &[Definition] = &[
     key("kind", TEXT, "Kind of decision."),
     key("stage", TEXT, "Stage of the decision's route."),
     number("runs", COUNT, "Number of completed runs; every count in the row is a sum over these runs."),
-    number("days_mean", ["days", "0 and up"], "Mean time from the day the stage opened to the day it ended."),
+    number("days_mean", DAYS, "Mean time from the day the stage opened to the day it ended."),
     number(
         "turned_by_one",
         COUNT,
@@ -128,8 +140,8 @@ pub const OF_WORST: &[Definition] = &[
 /// Settings of levers against the baseline, run by run.
 pub const OF_CONTRASTS: &[Definition] = &[
     note("baseline", "The baseline setting of the comparison."),
-    key("metric", TEXT, "Id of the metric."),
-    note("unit", "Unit of the metric."),
+    METRIC_ID,
+    METRIC_UNIT,
     number(
         "n",
         COUNT,
@@ -138,20 +150,15 @@ pub const OF_CONTRASTS: &[Definition] = &[
     ),
     number("mean_baseline", METRIC, "Mean of the baseline over the pairs."),
     number("mean", METRIC, "Mean of the setting over the pairs."),
-    number("difference", [ANY, "any"], "Mean of the setting minus mean of the baseline."),
+    number("difference", DELTA, "Mean of the setting minus mean of the baseline."),
     number(
         "low",
-        [ANY, "any"],
+        DELTA,
         "Lower end of the 95 % interval of the difference: Student's for pairs, Welch's for unpaired samples, \
              Newcombe's for yes/no metrics.",
     ),
-    number("high", [ANY, "any"], "Upper end of the 95 % interval of the difference."),
-    number(
-        "variance_ratio",
-        ["", "0 and up"],
-        "Variance of the difference between independent runs divided by that between paired runs: the factor by \
-             which common random numbers reduce the runs needed.",
-    ),
+    number("high", DELTA, "Upper end of the 95 % interval of the difference."),
+    VARIANCE_RATIO,
     number("p", SHARE, "Two-sided p value for the hypothesis of no difference."),
     number("p_holm", SHARE, "The p value with Holm's adjustment over all settings of the metric."),
     note(
@@ -166,25 +173,16 @@ pub const OF_CONTRASTS: &[Definition] = &[
 pub const OF_WITHOUT: &[Definition] = &[
     note("a", "`without`: the runs without the rule under study."),
     note("b", "`with`: the same replicates with the rule."),
-    key("metric", TEXT, "Id of the metric."),
-    note("unit", "Unit of the metric."),
+    METRIC_ID,
+    METRIC_UNIT,
     number("n", COUNT, "Number of replicates that have a value both with and without the rule."),
     number("mean_a", METRIC, "Mean of these replicates without the rule."),
     number("mean_b", METRIC, "Mean of these replicates with the rule."),
-    number("difference", [ANY, "any"], "Mean with the rule minus mean without it."),
-    number(
-        "low",
-        [ANY, "any"],
-        "Lower end of the 95 % interval of the difference: Student's for pairs, Newcombe's for yes/no metrics.",
-    ),
-    number("high", [ANY, "any"], "Upper end of the 95 % interval of the difference."),
+    number("difference", DELTA, "Mean with the rule minus mean without it."),
+    number("low", DELTA, "Lower end of the 95 % interval of the difference: Student's for pairs, Newcombe's for yes/no metrics."),
+    number("high", DELTA, "Upper end of the 95 % interval of the difference."),
     note("method", "Method of the interval: `t` (Student) or `newcombe`."),
-    number(
-        "variance_ratio",
-        ["", "0 and up"],
-        "Variance of the difference between independent runs divided by that between paired runs: the factor by \
-             which common random numbers reduce the runs needed.",
-    ),
+    VARIANCE_RATIO,
     number("p", SHARE, "Two-sided p value for the hypothesis of no difference."),
     number("p_holm", SHARE, "The p value with Holm's adjustment over all metrics."),
     number("best_b", SHARE, "Share of the paired replicates that do better with the rule than without it; a tie counts half."),

@@ -13,6 +13,7 @@ use fixed::{COUNT, Definition, OF_RAW, OF_TIMING};
 use folkmoot_base::text::guarded;
 use folkmoot_model::metrics::{Better, Column, Columns, StageCounts, Unit};
 use folkmoot_model::scenario::{Scale, Scenario, quantity};
+use std::collections::BTreeSet;
 
 /// Its own columns.
 const HEADER: [&str; 7] = ["file", "column", "unit", "direction", "definition", "range", "role"];
@@ -114,8 +115,7 @@ fn metric(column: &Column) -> Row {
 
 /// The table for a sweep: its rows, summaries and series have a column per axis; `raw` as for [`columns`].
 pub fn columns_of_sweep(plan: &Plan, raw: bool) -> Vec<u8> {
-    let mut rows = vec![HEADER.map(str::to_owned)];
-    rows.push(point(POINTS));
+    let mut rows = vec![HEADER.map(str::to_owned), point(POINTS)];
     rows.extend(axes(plan, POINTS, |_| true));
     if plan.has_seeds() {
         const OF_WORLD: &str =
@@ -158,13 +158,9 @@ fn point(file: &str) -> Row {
 /// The axes of a table, each with what its values are.
 fn axes(plan: &Plan, file: &str, wanted: impl Fn(&AxisHead) -> bool) -> Vec<Row> {
     let row = |(place, axis): (usize, &AxisHead)| {
-        let mut values: Vec<&str> = Vec::new();
-        for point in &plan.points {
-            let value = point.values[place].as_str();
-            if values.len() <= LISTED && !values.contains(&value) {
-                values.push(value);
-            }
-        }
+        let mut seen = BTreeSet::new();
+        let values = plan.points.iter().map(|point| point.values[place].as_str());
+        let values: Vec<&str> = values.filter(|value| seen.insert(*value)).take(LISTED + 1).collect();
         let numbers: Option<Vec<(Scale, f64)>> = plan.points.iter().map(|point| quantity(&point.values[place])).collect();
         let (unit, range) = span(&values, numbers.as_deref());
         let guard = if values.iter().any(|value| guarded(value) != *value) { GUARD } else { "" };
@@ -198,7 +194,6 @@ fn span(values: &[&str], numbers: Option<&[(Scale, f64)]>) -> (&'static str, Str
 #[cfg(test)]
 mod tests {
     use super::*;
-    use std::collections::BTreeSet;
 
     #[test]
     fn no_column_has_two_meanings() {

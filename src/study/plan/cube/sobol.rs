@@ -110,11 +110,10 @@ fn scrambled(n: usize, keys: &[Key], source: &Source) -> Vec<Sample> {
 /// The directions of an axis, highest bit first.
 fn directions(dimension: usize) -> [u32; BITS] {
     assert!(dimension < DIMENSIONS, "the table of directions has {DIMENSIONS} axes");
-    let mut directions = [0; BITS];
     if dimension == 0 {
-        directions.iter_mut().enumerate().for_each(|(bit, direction)| *direction = 1 << (BITS - 1 - bit));
-        return directions;
+        return std::array::from_fn(|bit| 1 << (BITS - 1 - bit));
     }
+    let mut directions = [0; BITS];
     let (coefficients, first) = DIRECTIONS[dimension - 1];
     let degree = first.len();
     for bit in 0..BITS {
