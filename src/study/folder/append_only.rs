@@ -7,7 +7,7 @@ use std::io::{self, Seek, SeekFrom, Write};
 use std::path::PathBuf;
 
 /// A file that grows at its end.
-pub struct Tail {
+pub struct AppendOnlyFile {
     /// Where it is.
     pub path: PathBuf,
     file: File,
@@ -15,14 +15,14 @@ pub struct Tail {
     length: u64,
 }
 
-impl Tail {
+impl AppendOnlyFile {
     /// Opens a file, or makes it; nothing of it is known to be whole yet.
     ///
     /// # Errors
     /// When the disk refuses.
-    pub fn open(path: PathBuf) -> Result<Tail, Error> {
+    pub fn open(path: PathBuf) -> Result<AppendOnlyFile, Error> {
         let file = atomic_write::open(&path)?;
-        Ok(Tail { path, file, length: 0 })
+        Ok(AppendOnlyFile { path, file, length: 0 })
     }
 
     /// Writes a piece that is whole by itself: all of it, or nothing if the disk refuses. Unbuffered: what a crash can lose is the
@@ -33,7 +33,7 @@ impl Tail {
     pub fn add(&mut self, bytes: &[u8]) -> Result<(), Error> {
         if let Err(error) = self.file.write_all(bytes) {
             // The first error is the one to tell.
-            let _ = self.cut_to(self.length);
+            let _ = self.truncate_to(self.length);
             return Err(Error::io("write", &self.path)(error));
         }
         self.length += bytes.len() as u64;
@@ -59,7 +59,7 @@ impl Tail {
     ///
     /// # Errors
     /// When the disk refuses.
-    pub fn cut_to(&mut self, length: u64) -> Result<(), Error> {
+    pub fn truncate_to(&mut self, length: u64) -> Result<(), Error> {
         let cut = self.file.set_len(length).and_then(|()| self.file.seek(SeekFrom::Start(length)));
         self.length = cut.map_err(Error::io("shorten", &self.path))?;
         Ok(())

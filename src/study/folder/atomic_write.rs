@@ -7,11 +7,11 @@ use std::io::{ErrorKind, Write};
 use std::path::{Path, PathBuf};
 
 /// Characters of a name that its temporary file keeps: with the longest of them it is still a name that every disk takes.
-const KEPT: usize = 60;
+const MAX_TEMPORARY_NAME_CHARS: usize = 60;
 
 /// The temporary name beside `path`. One writer holds the folder's lock, so the name needs no number.
-fn temporary(path: &Path) -> PathBuf {
-    let name: String = path.file_name().unwrap_or_default().to_string_lossy().chars().take(KEPT).collect();
+fn temporary_path(path: &Path) -> PathBuf {
+    let name: String = path.file_name().unwrap_or_default().to_string_lossy().chars().take(MAX_TEMPORARY_NAME_CHARS).collect();
     path.with_file_name(format!(".{name}.tmp"))
 }
 
@@ -51,7 +51,7 @@ pub fn open_existing(path: &Path) -> Result<Option<File>, Error> {
 }
 
 /// What puts bytes into a file that is to lie at `path`.
-pub fn writing<'b>(path: &'b Path, bytes: &'b [u8]) -> impl FnOnce(&mut File) -> Result<(), Error> + use<'b> {
+pub fn bytes_writer<'b>(path: &'b Path, bytes: &'b [u8]) -> impl FnOnce(&mut File) -> Result<(), Error> + use<'b> {
     move |file| file.write_all(bytes).map_err(Error::io("write", path))
 }
 
@@ -59,8 +59,8 @@ pub fn writing<'b>(path: &'b Path, bytes: &'b [u8]) -> impl FnOnce(&mut File) ->
 ///
 /// # Errors
 /// That of `write`, and when the file cannot be made or renamed.
-pub fn fill(path: &Path, write: impl FnOnce(&mut File) -> Result<(), Error>) -> Result<(), Error> {
-    let mut ready = Ready::default();
+pub fn replace_with(path: &Path, write: impl FnOnce(&mut File) -> Result<(), Error>) -> Result<(), Error> {
+    let mut ready = StagedFiles::default();
     ready.add(path, write)?;
     ready.place()
 }
@@ -84,20 +84,20 @@ pub fn write_new(path: &Path, bytes: &[u8]) -> Result<(), Error> {
     if let Some(folder) = path.parent().filter(|folder| !folder.as_os_str().is_empty()) {
         fs::create_dir_all(folder).map_err(Error::io("make the folder", folder))?;
     }
-    fill(path, writing(path, bytes))
+    replace_with(path, bytes_writer(path, bytes))
 }
 
 /// Files that lie ready under temporary names, so that all of them are on the disk before the first takes its place.
 #[derive(Default)]
-pub struct Ready(Vec<PathBuf>);
+pub struct StagedFiles(Vec<PathBuf>);
 
-impl Ready {
+impl StagedFiles {
     /// Makes a file ready for its place at `path`.
     ///
     /// # Errors
     /// That of `write`, and when the file cannot be made. None of the files is then left.
     pub fn add(&mut self, path: &Path, write: impl FnOnce(&mut File) -> Result<(), Error>) -> Result<(), Error> {
-        let temporary = temporary(path);
+        let temporary = temporary_path(path);
         // What a crash left, or a link that somebody put there.
         let _ = fs::remove_file(&temporary);
         let mut file = OpenOptions::new().write(true).create_new(true).open(&temporary).map_err(Error::io("write", path))?;
@@ -112,17 +112,17 @@ impl Ready {
     /// When one cannot be renamed; it and those after it are then gone, and the old files are there.
     pub fn place(mut self) -> Result<(), Error> {
         while let Some(path) = self.0.last() {
-            fs::rename(temporary(path), path).map_err(Error::io("write", path))?;
+            fs::rename(temporary_path(path), path).map_err(Error::io("write", path))?;
             self.0.pop();
         }
         Ok(())
     }
 }
 
-impl Drop for Ready {
+impl Drop for StagedFiles {
     fn drop(&mut self) {
         // Nothing can be done if this fails too; the first error is the one to tell.
-        self.0.iter().for_each(|path| drop(fs::remove_file(temporary(path))));
+        self.0.iter().for_each(|path| drop(fs::remove_file(temporary_path(path))));
     }
 }
 
@@ -131,7 +131,7 @@ impl Drop for Ready {
 /// # Errors
 /// When a file is there and cannot be removed.
 pub fn remove(path: &Path) -> Result<(), Error> {
-    for path in [path, &temporary(path)] {
+    for path in [path, &temporary_path(path)] {
         match fs::remove_file(path) {
             Err(error) if matches!(error.kind(), ErrorKind::NotFound | ErrorKind::NotADirectory) => {}
             removed => removed.map_err(Error::io("remove", path))?,

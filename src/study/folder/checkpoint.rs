@@ -43,11 +43,11 @@ impl<T: Serialize + DeserializeOwned> Checkpoint<T> {
         let _lock = Lock::take(folder, &format!(".{}.lock.tmp", subject.file.trim_start_matches('.')), 0)?;
         let file = atomic_write::open(&path)?;
         let mut kept = Checkpoint { path, file, _lock, steps: PhantomData };
-        let (steps, whole) = if resume { kept.read(subject, fits)? } else { (Vec::new(), 0) };
+        let (steps, whole) = if resume { kept.read_steps(subject, fits)? } else { (Vec::new(), 0) };
         let cut = kept.file.set_len(whole).and_then(|()| kept.file.seek(SeekFrom::Start(whole)));
         cut.map_err(Error::io("shorten", &kept.path))?;
         if whole == 0 {
-            kept.write(&subject.head)?;
+            kept.append_line(&subject.head)?;
         }
         Ok((kept, steps))
     }
@@ -58,7 +58,7 @@ impl<T: Serialize + DeserializeOwned> Checkpoint<T> {
     /// When the disk refuses.
     pub fn keep(&mut self, step: &T) -> Result<(), Error> {
         let line = serde_json::to_string(step).expect("numbers and words are JSON");
-        self.write(&format!("{} {line}", seal(&line)))
+        self.append_line(&format!("{} {line}", seal(&line)))
     }
 
     /// Removes the file, once everything that was made of it is there.
@@ -69,12 +69,12 @@ impl<T: Serialize + DeserializeOwned> Checkpoint<T> {
         std::fs::remove_file(&self.path).map_err(Error::io("remove", &self.path))
     }
 
-    fn write(&mut self, line: &str) -> Result<(), Error> {
+    fn append_line(&mut self, line: &str) -> Result<(), Error> {
         self.file.write_all(format!("{line}\n").as_bytes()).map_err(Error::io("write", &self.path))
     }
 
     /// The steps, and the length of the file that is whole.
-    fn read(&self, subject: &Subject, fits: impl Fn(u64, &T) -> bool) -> Result<(Vec<T>, u64), Error> {
+    fn read_steps(&self, subject: &Subject, fits: impl Fn(u64, &T) -> bool) -> Result<(Vec<T>, u64), Error> {
         let mut reader = BufReader::new(&self.file);
         let (mut line, mut steps, mut whole) = (String::new(), Vec::new(), 0);
         while reader.read_line(&mut line).map_err(Error::io("read", &self.path))? > 0 && line.ends_with('\n') {

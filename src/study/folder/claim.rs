@@ -14,7 +14,7 @@
 use super::file_names::{BLOCKS, EARLIER, MANIFEST, RUNS, SIDECAR, TIMING};
 use super::lock::Lock;
 use super::manifest::{Manifest, State};
-use super::owned_files::{self, DERIVED, Hashes, OTHERS};
+use super::owned_files::{self, BOOKKEEPING_FILES, DERIVED_FILES, Hashes};
 use super::{CHECKPOINT, STAGES, SUMMARY, WITHOUT, atomic_write};
 use crate::error::{Error, refusal};
 use crate::runs::{Identity, identity};
@@ -60,7 +60,7 @@ const LOCK: &str = ".lock";
 pub const SHARDS: &str = "shards";
 
 /// How often somebody who writes a few files asks for a folder in which another process may do the same.
-pub(super) const PATIENCE: u32 = 100;
+pub(super) const LOCK_RETRIES: u32 = 100;
 
 impl Folder {
     /// Claims the folder at `path` for `replicates` replicates of a scenario; makes it if it is not there.
@@ -70,13 +70,13 @@ impl Folder {
     pub fn claim(path: &Path, mode: Mode, identity: &Identity, replicates: u64) -> Result<Claim, Error> {
         let (folder, manifest) = Folder::open(path, mode)?;
         let Some(manifest) = manifest else { return Ok(Claim::Start(folder)) };
-        refuse_others(path, &manifest, identity, replicates)?;
+        refuse_mismatched_results(path, &manifest, identity, replicates)?;
         if manifest.status == State::Complete && manifest.runs.total() == replicates && !manifest.is_to_go_on() {
             folder.refuse_changed(!manifest.changed(path, &[RUNS, STAGES, SUMMARY, WITHOUT])?.is_empty())?;
             return Ok(Claim::Done(folder, manifest));
         }
         // Finished results are made anew; pictures that somebody took away are not missed.
-        let written: Vec<&str> = owned_files::results(false).filter(|name| !name.starts_with("plots/")).collect();
+        let written: Vec<&str> = owned_files::result_files(false).filter(|name| !name.starts_with("plots/")).collect();
         folder.refuse_changed(manifest.status == State::Complete && !manifest.changed(path, &written)?.is_empty())?;
         folder.remove_derived(&manifest)?;
         Ok(Claim::Continue(folder, manifest))
@@ -89,14 +89,14 @@ impl Folder {
     /// When it holds results and the mode is [`Mode::Fresh`], when it holds anything else, when another process holds it, and
     /// when the disk refuses.
     pub fn open(path: &Path, mode: Mode) -> Result<(Folder, Option<Manifest>), Error> {
-        refuse_strangers(path)?;
+        refuse_foreign_contents(path)?;
         fs::create_dir_all(path).map_err(Error::io("make the folder", path))?;
-        let mut folder = Folder::held(path, 0)?;
+        let mut folder = Folder::acquire(path, 0)?;
         // Another process may have come and gone before the lock.
-        refuse_strangers(path)?;
+        refuse_foreign_contents(path)?;
         let Some(manifest) = Manifest::read(path)? else { return Ok((folder, None)) };
         match mode {
-            Mode::Fresh => Err(refuse_used(path, &manifest)),
+            Mode::Fresh => Err(existing_results_error(path, &manifest)),
             Mode::Resume => Ok((folder, Some(manifest))),
             Mode::Force => {
                 folder.before = Some(manifest);
@@ -106,7 +106,7 @@ impl Folder {
     }
 
     /// The folder as soon as nobody else holds it, asked for so many times more.
-    pub(super) fn held(path: &Path, patience: u32) -> Result<Folder, Error> {
+    pub(super) fn acquire(path: &Path, patience: u32) -> Result<Folder, Error> {
         Ok(Folder { _lock: Lock::take(path, LOCK, patience)?, path: path.to_owned(), before: None, hashes: Mutex::default() })
     }
 
@@ -117,20 +117,20 @@ impl Folder {
     /// When the disk refuses. What there was is still there if it did not take the new files.
     pub fn begin(&self, manifest: &Manifest, inputs: &[(&str, &[u8])]) -> Result<Vec<PathBuf>, Error> {
         let text = manifest.text();
-        let mut ready = atomic_write::Ready::default();
+        let mut ready = atomic_write::StagedFiles::default();
         for (name, bytes) in inputs.iter().chain([&(MANIFEST, text.as_bytes())]) {
             let path = self.path.join(name);
-            ready.add(&path, atomic_write::writing(&path, bytes))?;
+            ready.add(&path, atomic_write::bytes_writer(&path, bytes))?;
         }
         let mut aside = Vec::new();
-        for name in owned_files::names().filter(|name| *name != MANIFEST) {
+        for name in owned_files::known_file_names().filter(|name| *name != MANIFEST) {
             let path = self.path.join(name);
             let input = inputs.iter().find(|(input, _)| *input == name).map(|(_, bytes)| *bytes);
-            let is_needed = || owned_files::results(manifest.sweep.is_some()).any(|result| result == name);
+            let is_needed = || owned_files::result_files(manifest.sweep.is_some()).any(|result| result == name);
             match input {
                 // What is an input is replaced by it in the end, so that one of the two is always there.
-                Some(bytes) if self.may_go(name) || fs::read(&path).is_ok_and(|there| there == bytes) => {}
-                None if self.may_go(name) => atomic_write::remove(&path)?,
+                Some(bytes) if self.is_replaceable(name) || fs::read(&path).is_ok_and(|there| there == bytes) => {}
+                None if self.is_replaceable(name) => atomic_write::remove(&path)?,
                 _ if is_needed() && !owned_files::is_beyond_link(&self.path, name) => aside.push(atomic_write::set_aside(&path)?),
                 _ => {}
             }
@@ -146,9 +146,9 @@ impl Folder {
     }
 
     /// Whether nothing is lost with a file that is to be replaced.
-    fn may_go(&self, name: &str) -> bool {
+    fn is_replaceable(&self, name: &str) -> bool {
         let is_there = fs::symlink_metadata(self.path.join(name)).is_ok();
-        let is_ours = |before: &Manifest| OTHERS.contains(&name) || before.owns_file(&self.path, name);
+        let is_ours = |before: &Manifest| BOOKKEEPING_FILES.contains(&name) || before.owns_file(&self.path, name);
         !is_there || self.before.as_ref().is_none_or(is_ours)
     }
 
@@ -160,7 +160,7 @@ impl Folder {
     /// # Panics
     /// For a name that is not listed: `--force` would leave it behind and the hash would not cover it.
     pub fn write(&self, name: &str, bytes: &[u8]) -> Result<(), Error> {
-        self.fill(name, atomic_write::writing(&self.path.join(name), bytes))
+        self.fill(name, atomic_write::bytes_writer(&self.path.join(name), bytes))
     }
 
     /// Replaces a file of the folder with what `write` puts into it.
@@ -171,8 +171,8 @@ impl Folder {
     /// # Panics
     /// As [`Folder::write`].
     pub fn fill(&self, name: &str, write: impl FnOnce(&mut File) -> Result<(), Error>) -> Result<(), Error> {
-        assert!(owned_files::listed(name), "`{name}` is not among the files of a result folder");
-        atomic_write::fill(&owned_files::place(&self.path, name)?, write)
+        assert!(owned_files::is_known_file(name), "`{name}` is not among the files of a result folder");
+        atomic_write::replace_with(&owned_files::prepare_path(&self.path, name)?, write)
     }
 
     /// Removes a file of the folder; one that is not there is removed already.
@@ -180,7 +180,7 @@ impl Folder {
     /// # Errors
     /// When the disk refuses.
     pub fn remove(&self, name: &str) -> Result<(), Error> {
-        assert!(owned_files::listed(name), "`{name}` is not among the files of a result folder");
+        assert!(owned_files::is_known_file(name), "`{name}` is not among the files of a result folder");
         if owned_files::is_beyond_link(&self.path, name) { Ok(()) } else { atomic_write::remove(&self.path.join(name)) }
     }
 
@@ -190,7 +190,7 @@ impl Folder {
     /// When a file cannot be read.
     pub fn hashes(&self, of_sweep: bool) -> Result<Hashes, Error> {
         let known = self.hashes.lock().unwrap_or_else(PoisonError::into_inner);
-        owned_files::hashes(&self.path, owned_files::results(of_sweep), &known)
+        owned_files::hashes(&self.path, owned_files::result_files(of_sweep), &known)
     }
 
     /// Takes the hash of the table of runs, which nobody may write any more, while others make something of it.
@@ -217,7 +217,7 @@ impl Folder {
     /// # Errors
     /// When the disk refuses.
     pub fn remove_derived(&self, before: &Manifest) -> Result<(), Error> {
-        DERIVED.iter().filter(|name| before.owns_file(&self.path, name)).try_for_each(|name| self.remove(name))
+        DERIVED_FILES.iter().filter(|name| before.owns_file(&self.path, name)).try_for_each(|name| self.remove(name))
     }
 
     /// Refuses to build upon files if they were changed.
@@ -242,7 +242,7 @@ impl Manifest {
         let complete = self.status == State::Complete;
         if complete {
             let hashes = folder.hashes(self.sweep.is_some())?;
-            self.result_hash = Some(owned_files::hash_of(&hashes));
+            self.result_hash = Some(owned_files::combined_hash(&hashes));
             // Files that were made from the results stay known.
             self.files.iter_mut().for_each(|files| files.extend(hashes.clone()));
         }
@@ -253,7 +253,7 @@ impl Manifest {
 }
 
 /// Refuses what is no folder, and a folder with files but without a manifest of ours.
-fn refuse_strangers(path: &Path) -> Result<(), Error> {
+fn refuse_foreign_contents(path: &Path) -> Result<(), Error> {
     if !path.exists() {
         return Ok(());
     }
@@ -277,7 +277,7 @@ fn refuse_strangers(path: &Path) -> Result<(), Error> {
     }
 }
 
-fn refuse_used(path: &Path, manifest: &Manifest) -> Error {
+fn existing_results_error(path: &Path, manifest: &Manifest) -> Error {
     let found = match manifest.status {
         State::Running => format!("an unfinished run of `{}`", manifest.name),
         status => format!("{} of {} runs of `{}` ({})", manifest.runs.total(), manifest.asked(), manifest.name, status.word()),
@@ -292,7 +292,7 @@ fn refuse_used(path: &Path, manifest: &Manifest) -> Error {
 }
 
 /// Refuses to go on with what is not a beginning of the results asked for.
-fn refuse_others(path: &Path, manifest: &Manifest, identity: &Identity, replicates: u64) -> Result<(), Error> {
+fn refuse_mismatched_results(path: &Path, manifest: &Manifest, identity: &Identity, replicates: u64) -> Result<(), Error> {
     if !manifest.is_current_model() {
         return Err(manifest.cannot_resume(path));
     }

@@ -12,21 +12,21 @@
 //! few reads, so memory stays constant and millions of rows are read once. Half the columns of a typical block are constant or
 //! empty.
 
-use super::append_only::Tail;
-use super::journal::{self, HEAD, HEADER_LEN};
+use super::append_only::AppendOnlyFile;
+use super::journal::{self, HEADER_LEN, KEY_FIELDS};
 use crate::error::Error;
 use std::fs::File;
 use std::io::{self, Seek, SeekFrom};
 use std::ops::Range;
 use std::path::PathBuf;
 
-/// Bytes of a block, at most about; fewer rows than [`FEWEST`] would make its columns too short to be worth a reading.
-const BYTES: usize = 1 << 20;
-const FEWEST: usize = 64;
+/// Bytes of a block, at most about; fewer rows than [`MIN_BLOCK_ROWS`] would make its columns too short to be worth a reading.
+const TARGET_BLOCK_BYTES: usize = 1 << 20;
+const MIN_BLOCK_ROWS: usize = 64;
 
 /// The blocks of a run under way.
 pub struct Blocks {
-    file: Tail,
+    file: AppendOnlyFile,
     /// Fields of a row: what it belongs to, and its values.
     fields: usize,
     /// Rows of a block.
@@ -41,8 +41,8 @@ impl Blocks {
     /// # Errors
     /// When the disk refuses.
     pub fn open(path: PathBuf, n_values: usize) -> Result<Blocks, Error> {
-        let fields = HEAD + n_values;
-        Ok(Blocks { file: Tail::open(path)?, fields, rows: rows(fields), ends: Vec::new() })
+        let fields = KEY_FIELDS + n_values;
+        Ok(Blocks { file: AppendOnlyFile::open(path)?, fields, rows: rows(fields), ends: Vec::new() })
     }
 
     /// Rows of a block.
@@ -51,21 +51,21 @@ impl Blocks {
     }
 
     /// Blocks so far.
-    pub fn n(&self) -> usize {
+    pub fn n_blocks(&self) -> usize {
         self.ends.len()
     }
 
-    /// Adds a block of as many rows as each has, which [`laid_down`] has made.
+    /// Adds a block of as many rows as each has, which [`encode_block`] has made.
     ///
     /// # Errors
     /// When the disk refuses; the file then ends with the block before.
     pub fn push(&mut self, block: &[u8]) -> Result<(), Error> {
         if self.ends.is_empty() {
-            self.file.cut_to(0)?;
-            self.file.add(&journal::header(self.fields - HEAD))?;
+            self.file.truncate_to(0)?;
+            self.file.add(&journal::header(self.fields - KEY_FIELDS))?;
         }
         self.file.add(block)?;
-        self.ends.push(self.start(self.n()) + block.len() as u64);
+        self.ends.push(self.block_offset(self.n_blocks()) + block.len() as u64);
         Ok(())
     }
 
@@ -77,23 +77,23 @@ impl Blocks {
     pub fn read_next(&mut self) -> io::Result<Option<Vec<u64>>> {
         let mut file = File::open(&self.file.path)?;
         let mut head = [0; HEADER_LEN as usize];
-        if !journal::read_whole(&mut file, &mut head)? || head != journal::header(self.fields - HEAD) {
+        if !journal::read_exact_or_eof(&mut file, &mut head)? || head != journal::header(self.fields - KEY_FIELDS) {
             return Ok(None);
         }
-        let start = self.start(self.n());
+        let start = self.block_offset(self.n_blocks());
         file.seek(SeekFrom::Start(start))?;
         let mut first = [0; 8];
         let most = (2 + self.fields * (2 + self.rows)) as u64;
-        let length = if journal::read_whole(&mut file, &mut first)? { u64::from_le_bytes(first) } else { 0 };
+        let length = if journal::read_exact_or_eof(&mut file, &mut first)? { u64::from_le_bytes(first) } else { 0 };
         if length < 2 + 2 * self.fields as u64 || length > most {
             return Ok(None);
         }
         let mut bytes = vec![0; 8 * (length as usize - 1)];
-        if !journal::read_whole(&mut file, &mut bytes)? {
+        if !journal::read_exact_or_eof(&mut file, &mut bytes)? {
             return Ok(None);
         }
-        let words: Vec<u64> = std::iter::once(length).chain(journal::words(&bytes)).collect();
-        let Some(body) = journal::whole(&words) else { return Ok(None) };
+        let words: Vec<u64> = std::iter::once(length).chain(journal::decode_words(&bytes)).collect();
+        let Some(body) = journal::verify_checksum(&words) else { return Ok(None) };
         let mut rows = vec![0; self.rows * self.fields];
         for (field, [place, value]) in body[1..].as_chunks::<2>().0[..self.fields].iter().enumerate() {
             for row in 0..self.rows {
@@ -113,8 +113,8 @@ impl Blocks {
     ///
     /// # Errors
     /// When the disk refuses.
-    pub fn cut(&mut self) -> Result<(), Error> {
-        self.file.cut_to(if self.ends.is_empty() { 0 } else { self.start(self.n()) })
+    pub fn truncate_to_known_blocks(&mut self) -> Result<(), Error> {
+        self.file.truncate_to(if self.ends.is_empty() { 0 } else { self.block_offset(self.n_blocks()) })
     }
 
     /// Appends the values of columns of some blocks, one vector for each; NaN where a row has none.
@@ -124,9 +124,9 @@ impl Blocks {
     pub fn columns(&self, blocks: Range<usize>, columns: &Range<usize>, values: &mut [Vec<f64>]) -> io::Result<()> {
         // Columns that follow each other lie side by side: one reading for their places, and one for all of them.
         let (mut places, mut bytes) = (vec![0; 16 * columns.len()], Vec::new());
-        for start in blocks.map(|block| self.start(block)) {
-            self.file.read_at(start + 8 * (1 + 2 * (columns.start + HEAD) as u64), &mut places)?;
-            let words: Vec<u64> = journal::words(&places).collect();
+        for start in blocks.map(|block| self.block_offset(block)) {
+            self.file.read_at(start + 8 * (1 + 2 * (columns.start + KEY_FIELDS) as u64), &mut places)?;
+            let words: Vec<u64> = journal::decode_words(&places).collect();
             let (places, _) = words.as_chunks::<2>();
             let laid = places.iter().map(|[place, _]| *place).filter(|place| *place > 0);
             if let (Some(first), Some(last)) = (laid.clone().min(), laid.max()) {
@@ -137,7 +137,7 @@ impl Blocks {
             for ([place, value], values) in places.iter().zip(values.iter_mut()) {
                 let column = if *place > 0 { laid.next() } else { None };
                 match column {
-                    Some(column) => values.extend(journal::words(column).map(f64::from_bits)),
+                    Some(column) => values.extend(journal::decode_words(column).map(f64::from_bits)),
                     None => values.resize(values.len() + self.rows, f64::from_bits(*value)),
                 }
             }
@@ -146,18 +146,18 @@ impl Blocks {
     }
 
     /// Where a block begins, or the one that comes after all.
-    fn start(&self, block: usize) -> u64 {
+    fn block_offset(&self, block: usize) -> u64 {
         if block == 0 { HEADER_LEN } else { self.ends[block - 1] }
     }
 }
 
 /// Rows of a block whose rows have so many fields.
 pub fn rows(fields: usize) -> usize {
-    (BYTES / (8 * fields)).max(FEWEST)
+    (TARGET_BLOCK_BYTES / (8 * fields)).max(MIN_BLOCK_ROWS)
 }
 
 /// Rows as a block.
-pub fn laid_down(rows: &[u64], fields: usize) -> Vec<u8> {
+pub fn encode_block(rows: &[u64], fields: usize) -> Vec<u8> {
     let (first, n) = (&rows[..fields], rows.len() / fields);
     let mut differs = vec![false; fields];
     for row in rows.chunks_exact(fields) {
@@ -182,7 +182,7 @@ pub fn laid_down(rows: &[u64], fields: usize) -> Vec<u8> {
         }
     }
     let mut bytes = Vec::with_capacity(8 * (words.len() + 1));
-    journal::sealed(&words, &mut bytes);
+    journal::append_with_checksum(&words, &mut bytes);
     bytes
 }
 
@@ -201,12 +201,12 @@ mod tests {
         let place = tempfile::tempdir().expect("a folder can be made");
         let mut blocks = Blocks::open(place.path().join("blocks"), 2).expect("it can be made");
         let (first, second) = (rows(&blocks, 0), rows(&blocks, 7));
-        blocks.push(&laid_down(&first, 5)).expect("there is room");
-        blocks.push(&laid_down(&second, 5)).expect("there is room");
+        blocks.push(&encode_block(&first, 5)).expect("there is room");
+        blocks.push(&encode_block(&second, 5)).expect("there is room");
         let mut again = Blocks::open(place.path().join("blocks"), 2).expect("it is there");
         assert_eq!(again.read_next().expect("it can be read"), Some(first.clone()));
         assert_eq!(again.read_next().expect("it can be read"), Some(second.clone()));
-        assert_eq!((again.read_next().expect("it can be read"), again.n()), (None, 2));
+        assert_eq!((again.read_next().expect("it can be read"), again.n_blocks()), (None, 2));
         for blocks in [&blocks, &again] {
             columns_are(blocks, &first, &second);
         }
@@ -230,8 +230,8 @@ mod tests {
         let path = place.path().join("blocks");
         let mut blocks = Blocks::open(path.clone(), 2).expect("it can be made");
         let full = rows(&blocks, 3);
-        blocks.push(&laid_down(&full, 5)).expect("there is room");
-        blocks.push(&laid_down(&full, 5)).expect("there is room");
+        blocks.push(&encode_block(&full, 5)).expect("there is room");
+        blocks.push(&encode_block(&full, 5)).expect("there is room");
         let mut bytes = std::fs::read(&path).expect("it is there");
         let last = bytes.len() - 30;
         bytes[last] ^= 1;
@@ -239,8 +239,8 @@ mod tests {
         let mut again = Blocks::open(path.clone(), 2).expect("it is there");
         assert_eq!(again.read_next().expect("it can be read"), Some(full.clone()));
         assert_eq!(again.read_next().expect("it can be read"), None);
-        again.cut().expect("it can be cut");
-        again.push(&laid_down(&full, 5)).expect("there is room");
+        again.truncate_to_known_blocks().expect("it can be cut");
+        again.push(&encode_block(&full, 5)).expect("there is room");
         again.forget_last();
         assert_eq!(again.read_next().expect("it can be read"), Some(full));
         let mut other = Blocks::open(path, 3).expect("it is there");

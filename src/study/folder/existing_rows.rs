@@ -33,7 +33,7 @@ impl Earlier {
             line.clear();
             let length = reader.read_line(&mut line).map_err(Error::io("read", &path))? as u64;
             // A line without an end was being written.
-            let Some(hash) = line.get(..16).filter(|_| line.ends_with('\n')).and_then(hash) else { break };
+            let Some(hash) = line.get(..16).filter(|_| line.ends_with('\n')).and_then(parse_run_id) else { break };
             lines.push((hash, place));
             place += length;
         }
@@ -63,7 +63,7 @@ impl Earlier {
         let mut line = String::new();
         reader.read_line(&mut line).map_err(read())?;
         let before = if place.is_file() { Earlier::find(place.clone(), &line)? } else { Earlier::none() };
-        atomic_write::fill(&place, |file| {
+        atomic_write::replace_with(&place, |file| {
             let mut out = BufWriter::new(file);
             let write = || Error::io("write", &place);
             match &before.file {
@@ -75,9 +75,9 @@ impl Earlier {
                 line.clear();
                 reader.read_line(&mut line).map_err(read())?;
                 let Some(row) = line.strip_suffix('\n') else { break };
-                let Some(hash) = row.get(..16).and_then(hash) else { break };
-                if before.place_of(hash).is_none() {
-                    writeln!(out, "{row}{BEFORE_SEAL}{}", seal(row)).map_err(write())?;
+                let Some(hash) = row.get(..16).and_then(parse_run_id) else { break };
+                if before.line_offset(hash).is_none() {
+                    writeln!(out, "{row}{CHECKSUM_SEPARATOR}{}", seal(row)).map_err(write())?;
                 }
             }
             out.flush().map_err(write())
@@ -89,16 +89,16 @@ impl Earlier {
         Some(folder.join(EARLIER)).filter(|path| path.is_file())
     }
 
-    fn place_of(&self, wanted: u64) -> Option<u64> {
+    fn line_offset(&self, wanted: u64) -> Option<u64> {
         let at = self.lines.partition_point(|(hash, _)| *hash < wanted);
         self.lines.get(at).filter(|(hash, _)| *hash == wanted).map(|(_, place)| *place)
     }
 }
 
 /// What stands between a row and its seal. One that does not fit is run again.
-const BEFORE_SEAL: char = '|';
+const CHECKSUM_SEPARATOR: char = '|';
 
-fn hash(id: &str) -> Option<u64> {
+fn parse_run_id(id: &str) -> Option<u64> {
     u64::from_str_radix(id, 16).ok()
 }
 
@@ -117,7 +117,7 @@ impl Lookup<'_> {
             return None;
         }
         let id = run_id(point, replicate);
-        let place = self.earlier.place_of(hash(&id)?)?;
+        let place = self.earlier.line_offset(parse_run_id(&id)?)?;
         if self.open.is_none() {
             self.open = File::open(self.earlier.file.as_ref()?).ok().map(BufReader::new);
         }
@@ -125,10 +125,10 @@ impl Lookup<'_> {
         reader.seek(SeekFrom::Start(place)).ok()?;
         self.line.clear();
         reader.read_line(&mut self.line).ok()?;
-        let (row, _) = self.line.trim_end().rsplit_once(BEFORE_SEAL).filter(|(row, found)| *found == seal(row))?;
+        let (row, _) = self.line.trim_end().rsplit_once(CHECKSUM_SEPARATOR).filter(|(row, found)| *found == seal(row))?;
         let mut fields = Vec::new();
         self.layout.read(row, number, replicate, &mut fields)?;
         // What ran out of time may do better now.
-        journal::run_of(&fields, self.layout.n_metrics).filter(|run| run.status != Status::TimedOut)
+        journal::decode_run(&fields, self.layout.n_metrics).filter(|run| run.status != Status::TimedOut)
     }
 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 /// Bytes of a name, about: with a number and an ending it is one that every disk takes.
-const MOST: usize = 150;
+const MAX_STEM_BYTES: usize = 150;
 
 /// A file stem for each list of names: `first` and they, with `_` between them and in the place of anything but letters, digits and
 /// `-`. Where two would be one file, on a disk that does not tell capitals apart, the later one gets a number.
@@ -12,7 +12,7 @@ pub fn stems<'n>(first: &str, lists: impl IntoIterator<Item = Vec<&'n str>>) -> 
     let own = |names: Vec<&str>| {
         let mut plain = first.to_owned();
         for c in names.iter().flat_map(|name| std::iter::once('_').chain(name.chars())) {
-            if plain.len() < MOST {
+            if plain.len() < MAX_STEM_BYTES {
                 plain.push(if c.is_alphanumeric() || c == '-' { c } else { '_' });
             }
         }

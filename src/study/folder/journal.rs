@@ -13,7 +13,7 @@ use std::io::{self, Read};
 const MAGIC: [u8; 8] = *b"folkmoot";
 
 /// Fields of a record before its values.
-pub const HEAD: usize = 3;
+pub const KEY_FIELDS: usize = 3;
 
 /// Bytes before the first record.
 pub const HEADER_LEN: u64 = 16;
@@ -28,38 +28,38 @@ pub fn header(n_values: usize) -> [u8; HEADER_LEN as usize] {
 
 /// Bytes of a record of `n_values` values.
 pub fn record_len(n_values: usize) -> usize {
-    8 * (HEAD + n_values + 1)
+    8 * (KEY_FIELDS + n_values + 1)
 }
 
 /// The fields of a run's record.
-pub fn fields(run: &Run) -> Vec<u64> {
+pub fn encode_run(run: &Run) -> Vec<u64> {
     let status = Status::ALL.iter().position(|&status| status == run.status).expect("every status is listed");
     let values = run.metrics.iter().chain(&run.series).chain(&run.stages).map(|value| value.unwrap_or(f64::NAN).to_bits());
     [run.point as u64, run.replicate, status as u64].into_iter().chain(values).collect()
 }
 
 /// Appends words and their checksum to bytes, little end first.
-pub fn sealed(words: &[u64], bytes: &mut Vec<u8>) {
+pub fn append_with_checksum(words: &[u64], bytes: &mut Vec<u8>) {
     let start = bytes.len();
     bytes.resize(start + 8 * words.len(), 0);
     let (places, _) = bytes[start..].as_chunks_mut::<8>();
     places.iter_mut().zip(words).for_each(|(place, word)| *place = word.to_le_bytes());
-    bytes.extend(check(words).to_le_bytes());
+    bytes.extend(checksum(words).to_le_bytes());
 }
 
 /// The words of bytes.
-pub fn words(bytes: &[u8]) -> impl Iterator<Item = u64> {
+pub fn decode_words(bytes: &[u8]) -> impl Iterator<Item = u64> {
     bytes.as_chunks::<8>().0.iter().map(|word| u64::from_le_bytes(*word))
 }
 
 /// The words before their checksum; `None` if they are torn.
-pub fn whole(words: &[u64]) -> Option<&[u64]> {
+pub fn verify_checksum(words: &[u64]) -> Option<&[u64]> {
     let (end, body) = words.split_last()?;
-    (*end == check(body)).then_some(body)
+    (*end == checksum(body)).then_some(body)
 }
 
 /// The run of the fields of a record, without its values.
-pub fn head_of(fields: &[u64]) -> Option<Run> {
+pub fn decode_run_key(fields: &[u64]) -> Option<Run> {
     let status = *Status::ALL.get(usize::try_from(*fields.get(2)?).ok()?)?;
     let point = usize::try_from(fields[0]).ok()?;
     Some(Run {
@@ -74,16 +74,16 @@ pub fn head_of(fields: &[u64]) -> Option<Run> {
 }
 
 /// The run of the fields of a record without its checksum; all that follows its metrics stands as its series.
-pub fn run_of(fields: &[u64], n_metrics: usize) -> Option<Run> {
-    let head = head_of(fields)?;
+pub fn decode_run(fields: &[u64], n_metrics: usize) -> Option<Run> {
+    let head = decode_run_key(fields)?;
     let known = |bits: &u64| Some(f64::from_bits(*bits)).filter(|value| !value.is_nan());
-    let mut metrics: Vec<Option<f64>> = fields[HEAD..].iter().map(known).collect();
+    let mut metrics: Vec<Option<f64>> = fields[KEY_FIELDS..].iter().map(known).collect();
     let series = metrics.split_off(n_metrics.min(metrics.len()));
     Some(Run { metrics, series, ..head })
 }
 
 /// Fills the buffer; `false` at the end of the file.
-pub fn read_whole(file: &mut impl Read, buffer: &mut [u8]) -> io::Result<bool> {
+pub fn read_exact_or_eof(file: &mut impl Read, buffer: &mut [u8]) -> io::Result<bool> {
     match file.read_exact(buffer) {
         Err(error) if error.kind() == io::ErrorKind::UnexpectedEof => Ok(false),
         read => read.map(|()| true),
@@ -91,7 +91,7 @@ pub fn read_whole(file: &mut impl Read, buffer: &mut [u8]) -> io::Result<bool> {
 }
 
 /// The checksum of words: four at a time, because each has to wait for the one before.
-fn check(words: &[u64]) -> u64 {
+fn checksum(words: &[u64]) -> u64 {
     let (fours, rest) = words.as_chunks::<4>();
     let mut lanes = [Key(1), Key(2), Key(3), Key(4)];
     for four in fours {
@@ -107,12 +107,12 @@ mod tests {
 
     /// Reads a record back; `None` if it is torn.
     fn decode(record: &[u8], n_metrics: usize) -> Option<Run> {
-        run_of(whole(&words(record).collect::<Vec<u64>>())?, n_metrics)
+        decode_run(verify_checksum(&decode_words(record).collect::<Vec<u64>>())?, n_metrics)
     }
 
     fn encode(run: &Run) -> Vec<u8> {
         let mut record = Vec::new();
-        sealed(&fields(run), &mut record);
+        append_with_checksum(&encode_run(run), &mut record);
         record
     }
 
@@ -126,7 +126,7 @@ mod tests {
         let record = encode(&run());
         assert_eq!(record.len(), record_len(5));
         assert_eq!(decode(&record, 2), Some(run()));
-        let values: Vec<f64> = words(&record).skip(HEAD).map(f64::from_bits).collect();
+        let values: Vec<f64> = decode_words(&record).skip(KEY_FIELDS).map(f64::from_bits).collect();
         assert!(values.len() == 6 && values[1].is_nan() && (values[4] - 0.1).abs() < 1e-12);
     }
 

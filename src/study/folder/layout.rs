@@ -2,7 +2,7 @@
 
 use super::column_blocks;
 use super::columns::{OF_RUNS, column_names};
-use super::journal::{self, HEAD};
+use super::journal::{self, KEY_FIELDS};
 use super::number::{cell, push_cell};
 use crate::runs::{Dates, MODEL_VERSION, Run, Status, identity};
 use folkmoot_model::metrics::Column;
@@ -71,7 +71,7 @@ impl Layout {
     pub fn row(&self, run: &Run) -> String {
         // Ids, hashes and numbers need no quotes; cells of axes have theirs.
         let stem = &self.stems[run.point];
-        let mut line = self.head(&stem.point, run.replicate) + run.status.word() + &stem.cells;
+        let mut line = self.row_prefix(&stem.point, run.replicate) + run.status.word() + &stem.cells;
         for value in &run.metrics {
             line.push(',');
             push_cell(*value, &mut line);
@@ -87,7 +87,7 @@ impl Layout {
     pub fn entry(&self, mut run: Run) -> Entry {
         run.series.resize(self.n_series, None);
         run.stages.resize(self.n_stage_values, None);
-        let (line, fields) = (self.row(&run), journal::fields(&run));
+        let (line, fields) = (self.row(&run), journal::encode_run(&run));
         (run.series, run.stages) = (Vec::new(), Vec::new());
         Entry { run, line, fields }
     }
@@ -95,10 +95,11 @@ impl Layout {
     /// Runs of which the lines and the fields are there already, made ready to be written; `aligned` says that a block begins with
     /// them.
     pub fn entries(&self, lines: Vec<u8>, fields: Vec<u64>, aligned: bool) -> Entries {
-        let heads = fields.chunks_exact(self.n_fields()).map(|row| journal::head_of(row).expect("what was read has a status"));
+        let heads =
+            fields.chunks_exact(self.n_fields()).map(|row| journal::decode_run_key(row).expect("what was read has a status"));
         let heads = heads.collect();
         if aligned && fields.len() == self.rows_of_block() * self.n_fields() {
-            return Entries { heads, lines, fields: Vec::new(), block: column_blocks::laid_down(&fields, self.n_fields()) };
+            return Entries { heads, lines, fields: Vec::new(), block: column_blocks::encode_block(&fields, self.n_fields()) };
         }
         Entries { heads, lines, fields, block: Vec::new() }
     }
@@ -120,19 +121,19 @@ impl Layout {
 
     /// What a row belongs to, and its values.
     pub fn n_fields(&self) -> usize {
-        HEAD + self.n_values()
+        KEY_FIELDS + self.n_values()
     }
 
     /// Reads the line of a run, without its end, and appends its fields as the journal has them, up to its metrics. `None` if it is
     /// another line.
     pub fn read(&self, line: &str, point: usize, replicate: u64, fields: &mut Vec<u64>) -> Option<()> {
         let stem = &self.stems[point];
-        let rest = line.strip_prefix(&self.head(&stem.point, replicate))?;
+        let rest = line.strip_prefix(&self.row_prefix(&stem.point, replicate))?;
         let (word, _) = rest.split_once(',')?;
         let status = Status::ALL.iter().position(|status| status.word() == word)?;
         let cells = rest[word.len()..].strip_prefix(&stem.cells)?.strip_prefix(',')?;
         fields.extend([point as u64, replicate, status as u64]);
-        numbers(cells, self.n_metrics, fields)
+        parse_number_cells(cells, self.n_metrics, fields)
     }
 
     /// Reads the lines of a run at its dates, as `series_raw.csv` has them, and appends their values. `None` if they are others.
@@ -141,23 +142,23 @@ impl Layout {
             return lines.is_empty().then_some(());
         }
         let (stem, end) = (&self.stems[point], fields.len() + self.n_series);
-        let (head, mut lines) = (self.head(&stem.point, replicate), lines.lines());
+        let (head, mut lines) = (self.row_prefix(&stem.point, replicate), lines.lines());
         for day in stem.dates.days() {
             let cells = lines.next()?.strip_prefix(&head)?.strip_prefix(&cell(Some(day)))?.strip_prefix(',')?;
-            numbers(cells, self.dated.len(), fields)?;
+            parse_number_cells(cells, self.dated.len(), fields)?;
         }
         fields.resize(end, f64::NAN.to_bits());
         lines.next().is_none().then_some(())
     }
 
     /// The first cells of the row of a run, with a comma after each.
-    pub(super) fn head(&self, point: &str, replicate: u64) -> String {
+    pub(super) fn row_prefix(&self, point: &str, replicate: u64) -> String {
         format!("{},{point},{replicate},", identity::run_id_in(&self.model_version, point, replicate))
     }
 }
 
 /// Reads `n` cells, no more and no fewer, and appends them as the journal has them; an empty one is NaN.
-fn numbers(cells: &str, n: usize, fields: &mut Vec<u64>) -> Option<()> {
+fn parse_number_cells(cells: &str, n: usize, fields: &mut Vec<u64>) -> Option<()> {
     let (start, mut rest) = (fields.len(), Some(cells));
     while let Some(text) = rest {
         // Most cells are empty or one digit.
@@ -188,17 +189,17 @@ mod tests {
     #[test]
     fn cells_are_the_numbers_that_they_say() {
         let mut fields = Vec::new();
-        assert_eq!(numbers("0,7,0.25,-3,1e-7", 5, &mut fields), Some(()));
+        assert_eq!(parse_number_cells("0,7,0.25,-3,1e-7", 5, &mut fields), Some(()));
         assert_eq!(fields, [0.0, 7.0, 0.25, -3.0, 1e-7].map(f64::to_bits));
     }
 
     #[test]
     fn an_empty_cell_is_no_value_and_a_word_is_no_cell() {
         let mut fields = Vec::new();
-        assert_eq!(numbers(",3,", 3, &mut fields), Some(()));
+        assert_eq!(parse_number_cells(",3,", 3, &mut fields), Some(()));
         assert!(f64::from_bits(fields[0]).is_nan() && f64::from_bits(fields[2]).is_nan());
         for (cells, n) in [("1,2", 3), ("1,2,3", 2), ("1,two", 2), ("1.2.3", 1), (".5.", 1)] {
-            assert_eq!(numbers(cells, n, &mut Vec::new()), None, "{cells}");
+            assert_eq!(parse_number_cells(cells, n, &mut Vec::new()), None, "{cells}");
         }
     }
 }

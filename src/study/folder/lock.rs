@@ -24,14 +24,14 @@ use std::thread::{self, JoinHandle};
 use std::time::Duration;
 
 /// Time between two attempts to take a lock.
-const PAUSE: Duration = Duration::from_millis(50);
+const RETRY_INTERVAL: Duration = Duration::from_millis(50);
 
 /// Time between two renewals of a lease.
-const RENEWAL: Duration = Duration::from_secs(1);
+const RENEWAL_INTERVAL: Duration = Duration::from_secs(1);
 
 /// How a lock is taken; tests replace both parts.
 #[derive(Clone, Copy)]
-struct Method {
+struct LockMethod {
     flock: fn(&File) -> Result<(), TryLockError>,
     /// Pauses after which a lease that was not renewed is stale.
     expiry: u32,
@@ -64,15 +64,15 @@ impl Lock {
     /// # Errors
     /// When another process holds it, and when the file cannot be created.
     pub fn take(folder: &Path, name: &str, patience: u32) -> Result<Lock, Error> {
-        take(folder, name, patience, Method { flock: File::try_lock, expiry: 600 })
+        take(folder, name, patience, LockMethod { flock: File::try_lock, expiry: 600 })
     }
 }
 
-fn take(folder: &Path, name: &str, patience: u32, method: Method) -> Result<Lock, Error> {
+fn take(folder: &Path, name: &str, patience: u32, method: LockMethod) -> Result<Lock, Error> {
     let path = folder.join(name);
     let (mut pauses, mut watched, mut unchanged) = (0, None::<String>, 0);
     loop {
-        let attempt = attempt(&path, method).map_err(|error| match error {
+        let attempt = try_acquire(&path, method).map_err(|error| match error {
             Error::Io { source, .. } => Error::io("lock", folder)(source),
             error => error,
         })?;
@@ -98,14 +98,14 @@ fn take(folder: &Path, name: &str, patience: u32, method: Method) -> Result<Lock
             }
         };
         if is_busy && pauses >= patience {
-            return Err(busy(folder, &path, method));
+            return Err(busy_error(folder, &path, method));
         }
         pauses += 1;
-        thread::sleep(PAUSE);
+        thread::sleep(RETRY_INTERVAL);
     }
 }
 
-fn attempt(path: &Path, method: Method) -> Result<Attempt, Error> {
+fn try_acquire(path: &Path, method: LockMethod) -> Result<Attempt, Error> {
     let (mut file, is_new) = match OpenOptions::new().read(true).write(true).create_new(true).open(path) {
         Ok(file) => (file, true),
         Err(error) if error.kind() != ErrorKind::AlreadyExists => return Err(Error::io("create", path)(error)),
@@ -141,7 +141,7 @@ fn attempt(path: &Path, method: Method) -> Result<Attempt, Error> {
     let written = file.set_len(0).and_then(|()| write(&mut file, &holder));
     let mut lock = Lock { path: path.to_owned(), file, renewal: AssertUnwindSafe(None) };
     if !has_flock {
-        *lock.renewal = Some(written.and_then(|()| renew(&lock.file, holder)).map_err(Error::io("write", path))?);
+        *lock.renewal = Some(written.and_then(|()| spawn_renewal(&lock.file, holder)).map_err(Error::io("write", path))?);
     }
     Ok(Attempt::Taken(lock))
 }
@@ -160,10 +160,10 @@ fn write(file: &mut File, holder: &Holder) -> io::Result<()> {
 }
 
 /// Starts the thread that renews a lease.
-fn renew(file: &File, mut holder: Holder) -> io::Result<(Sender<()>, JoinHandle<()>)> {
+fn spawn_renewal(file: &File, mut holder: Holder) -> io::Result<(Sender<()>, JoinHandle<()>)> {
     let (mut file, (stop, stopped)) = (file.try_clone()?, mpsc::channel());
     let thread = thread::Builder::new().spawn(move || {
-        while stopped.recv_timeout(RENEWAL) == Err(RecvTimeoutError::Timeout) {
+        while stopped.recv_timeout(RENEWAL_INTERVAL) == Err(RecvTimeoutError::Timeout) {
             holder.renewals += 1;
             // The next renewal tries again, and a disk that stays broken ends the run by itself.
             let _ = write(&mut file, &holder);
@@ -187,7 +187,7 @@ fn remove_stale(path: &Path, text: &str) -> bool {
     is_removed
 }
 
-fn busy(folder: &Path, path: &Path, method: Method) -> Error {
+fn busy_error(folder: &Path, path: &Path, method: LockMethod) -> Error {
     let mut hint = "wait for it to finish, or write elsewhere with `--out DIR`".to_owned();
     if let Ok(file) = File::open(path)
         && !matches!((method.flock)(&file), Err(TryLockError::WouldBlock))
@@ -228,10 +228,10 @@ fn is_still_at(_file: &File, path: &Path) -> bool {
 mod tests {
     use super::*;
 
-    const FLOCK: Method = Method { flock: File::try_lock, expiry: u32::MAX };
-    const LEASE: Method = Method { flock: |_| Err(TryLockError::Error(ErrorKind::Unsupported.into())), expiry: u32::MAX };
+    const FLOCK: LockMethod = LockMethod { flock: File::try_lock, expiry: u32::MAX };
+    const LEASE: LockMethod = LockMethod { flock: |_| Err(TryLockError::Error(ErrorKind::Unsupported.into())), expiry: u32::MAX };
 
-    fn is_refused(folder: &Path, method: Method) -> bool {
+    fn is_refused(folder: &Path, method: LockMethod) -> bool {
         matches!(take(folder, ".lock", 0, method), Err(Error::Refused(_)))
     }
 
@@ -254,7 +254,7 @@ mod tests {
 
     #[test]
     fn a_lease_is_taken_over_when_its_holder_is_dead_or_silent() {
-        let expiring = Method { expiry: 2, ..LEASE };
+        let expiring = LockMethod { expiry: 2, ..LEASE };
         let mut cases = vec![(elsewhere(true).text(), expiring), (String::new(), expiring)];
         if cfg!(target_os = "linux") {
             // The same process id with another start time is a process that has ended.
@@ -274,15 +274,15 @@ mod tests {
         let folder = tempfile::tempdir().unwrap();
         let mut file = File::create(folder.path().join(".lock")).unwrap();
         write(&mut file, &elsewhere(true)).unwrap();
-        let _renewal = renew(&file, elsewhere(true)).unwrap();
-        assert!(is_refused(folder.path(), Method { expiry: 1200, ..LEASE }));
+        let _renewal = spawn_renewal(&file, elsewhere(true)).unwrap();
+        assert!(is_refused(folder.path(), LockMethod { expiry: 1200, ..LEASE }));
     }
 
     #[test]
     fn a_flock_that_cannot_be_checked_is_left_alone_and_the_hint_names_the_file() {
         let folder = tempfile::tempdir().unwrap();
         fs::write(folder.path().join(".lock"), elsewhere(false).text()).unwrap();
-        let Err(Error::Refused(refusal)) = take(folder.path(), ".lock", 0, Method { expiry: 1, ..LEASE }) else { panic!() };
+        let Err(Error::Refused(refusal)) = take(folder.path(), ".lock", 0, LockMethod { expiry: 1, ..LEASE }) else { panic!() };
         assert!(refusal.hint.contains("no longer runs, delete `") && refusal.hint.ends_with(".lock`"), "{}", refusal.hint);
     }
 

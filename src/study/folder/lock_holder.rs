@@ -25,7 +25,7 @@ impl Holder {
     pub fn this_process(has_lease: bool) -> Holder {
         let pid = std::process::id();
         let host = fs::read_to_string("/proc/sys/kernel/hostname").unwrap_or_default().trim().to_owned();
-        let (machine, started) = machine().zip(start_time(pid)).unwrap_or_default();
+        let (machine, started) = machine_identity().zip(start_time(pid)).unwrap_or_default();
         Holder { has_lease, host, machine, pid, started, renewals: 0 }
     }
 
@@ -41,7 +41,7 @@ impl Holder {
 
     /// Returns whether the process exists; `None` if it cannot be seen from here.
     pub fn is_alive(&self) -> Option<bool> {
-        (machine()? == self.machine).then(|| start_time(self.pid).is_some_and(|started| started == self.started))
+        (machine_identity()? == self.machine).then(|| start_time(self.pid).is_some_and(|started| started == self.started))
     }
 }
 
@@ -51,7 +51,7 @@ impl fmt::Display for Holder {
     }
 }
 
-fn machine() -> Option<String> {
+fn machine_identity() -> Option<String> {
     let boot = fs::read_to_string("/proc/sys/kernel/random/boot_id").ok()?;
     let namespace = fs::read_link("/proc/self/ns/pid").ok()?;
     let status = fs::read_to_string("/proc/self/status").ok()?;

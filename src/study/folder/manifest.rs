@@ -28,7 +28,7 @@ pub(super) const UNKNOWN: &str = "unknown";
 const MADE_BY: &str = "folkmoot";
 
 /// The largest integer that every JSON reader keeps exact.
-const EXACT: u64 = 1 << 53;
+const MAX_SAFE_INTEGER: u64 = 1 << 53;
 
 /// From which commit, by which compiler and for which machine the program is built.
 pub struct Build {
@@ -254,7 +254,7 @@ impl Manifest {
             Err(_) => {}
         }
         let found = match serde_json::from_slice::<Manifest>(&text) {
-            Ok(manifest) => match manifest.miscounted() {
+            Ok(manifest) => match manifest.run_count_error() {
                 None => return Ok(Some(manifest)),
                 Some(found) => found,
             },
@@ -265,7 +265,7 @@ impl Manifest {
     }
 
     /// Numbers of runs that no folder has.
-    fn miscounted(&self) -> Option<String> {
+    fn run_count_error(&self) -> Option<String> {
         let Counts { ok, panicked, non_finite, timed_out, too_large } = self.runs;
         let total = [ok, panicked, non_finite, timed_out, too_large].into_iter().try_fold(0, u64::checked_add);
         let fits = total.is_some_and(|total| total <= self.asked());
@@ -283,7 +283,7 @@ impl Manifest {
     /// When the disk refuses.
     pub fn write(&self, folder: &Path) -> Result<(), Error> {
         let (path, text) = (folder.join(MANIFEST), self.text());
-        atomic_write::fill(&path, atomic_write::writing(&path, text.as_bytes()))
+        atomic_write::replace_with(&path, atomic_write::bytes_writer(&path, text.as_bytes()))
     }
 
     /// Whether the file of this name is as Folkmoot wrote it; see [`owned_files`]. Links are never written or followed.
@@ -292,9 +292,9 @@ impl Manifest {
         if owned_files::is_beyond_link(folder, name) || atomic_write::is_link(&path) {
             return false;
         }
-        let known = || owned_files::results(self.sweep.is_some()).any(|known| known == name);
+        let known = || owned_files::result_files(self.sweep.is_some()).any(|known| known == name);
         match &self.files {
-            None => known() || owned_files::DERIVED.iter().any(|known| known == name),
+            None => known() || owned_files::DERIVED_FILES.iter().any(|known| known == name),
             Some(_) if self.status != State::Complete && known() => true,
             Some(files) => owned_files::is_as_written(&path, files.get(name)),
         }
@@ -306,8 +306,8 @@ impl Manifest {
     /// When a file cannot be read.
     pub fn fits(&self, folder: &Path) -> Result<bool, Error> {
         let written = |name: &&str| self.files.as_ref().is_none_or(|files| files.contains_key(*name));
-        let found = owned_files::hashes(folder, owned_files::results(self.sweep.is_some()).filter(written), &Hashes::new())?;
-        Ok(self.result_hash.as_ref() == Some(&owned_files::hash_of(&found)))
+        let found = owned_files::hashes(folder, owned_files::result_files(self.sweep.is_some()).filter(written), &Hashes::new())?;
+        Ok(self.result_hash.as_ref() == Some(&owned_files::combined_hash(&found)))
     }
 
     /// Those of some files of finished results that are no longer as they were written. An older manifest knows of all files together
@@ -346,7 +346,7 @@ fn ensure_readable(path: &Path, manifest: &serde_json::Value) -> Result<(), Erro
 
 /// An integer that any JSON reader keeps exact: a number, or text beyond 2^53.
 pub fn exact<S: Serializer>(value: &u64, serializer: S) -> Result<S::Ok, S::Error> {
-    if *value <= EXACT { serializer.serialize_u64(*value) } else { serializer.serialize_str(&value.to_string()) }
+    if *value <= MAX_SAFE_INTEGER { serializer.serialize_u64(*value) } else { serializer.serialize_str(&value.to_string()) }
 }
 
 fn number_or_text<'de, D: serde::Deserializer<'de>>(deserializer: D) -> Result<u64, D::Error> {
@@ -369,9 +369,12 @@ mod tests {
 
     #[test]
     fn every_seed_survives_a_reader_that_has_only_floats() {
-        for (seed, text) in
-            [(7, "7"), (EXACT, "9007199254740992"), (EXACT + 1, "\"9007199254740993\""), (u64::MAX, "\"18446744073709551615\"")]
-        {
+        for (seed, text) in [
+            (7, "7"),
+            (MAX_SAFE_INTEGER, "9007199254740992"),
+            (MAX_SAFE_INTEGER + 1, "\"9007199254740993\""),
+            (u64::MAX, "\"18446744073709551615\""),
+        ] {
             let json = serde_json::to_string(&manifest(seed)).expect("it is JSON");
             assert!(json.contains(&format!("\"seed\":{text}")), "{json}");
             assert_eq!(serde_json::from_str::<Manifest>(&json).ok(), Some(manifest(seed)));

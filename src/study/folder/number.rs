@@ -14,11 +14,11 @@ pub fn cell(value: Option<f64>) -> String {
 /// It is the shortest decimal that reads back as the same number, with an exponent where there would be many zeros.
 pub fn push_cell(value: Option<f64>, row: &mut String) {
     // Whole numbers up to here are exact, and their digits those of an integer, which is written faster.
-    const WHOLE: f64 = 1e15;
+    const MAX_EXACT_INTEGER: f64 = 1e15;
     // There is one zero: a sign on it says how it was computed, not what it is.
     let Some(value) = value.map(|value| value + 0.0) else { return };
     let size = value.abs();
-    let written = if size < WHOLE && value.trunc().to_bits() == value.to_bits() {
+    let written = if size < MAX_EXACT_INTEGER && value.trunc().to_bits() == value.to_bits() {
         write!(row, "{}", value as i64)
     } else if (1e-5..1e16).contains(&size) {
         write!(row, "{value}")

@@ -17,23 +17,23 @@ use std::sync::LazyLock;
 pub type Hashes = BTreeMap<String, String>;
 
 /// Pictures that results have.
-const PLOTS: [&str; 6] = ["delay_and_errors", "levers", "money", "people", "power", "throughput"];
+const RESULT_PLOTS: [&str; 6] = ["delay_and_errors", "levers", "money", "people", "power", "throughput"];
 
 /// Files that results consist of, by name; the hash covers those that exist.
-static RESULTS: LazyLock<Vec<String>> = LazyLock::new(|| {
+static RESULT_FILES: LazyLock<Vec<String>> = LazyLock::new(|| {
     let alone = [COLUMNS, "experiment.toml", "scenario.toml"].map(str::to_owned);
     let tables = TABLES.into_iter().flat_map(|stem| ["csv", "parquet"].map(|form| format!("{stem}.{form}")));
-    sorted(alone.into_iter().chain(tables), PLOTS)
+    sorted_file_names(alone.into_iter().chain(tables), RESULT_PLOTS)
 });
 
 /// Files that are made from results afterwards, as somebody asks for them; no part of the results, and gone with them.
-pub static DERIVED: LazyLock<Vec<String>> = LazyLock::new(|| {
+pub static DERIVED_FILES: LazyLock<Vec<String>> = LazyLock::new(|| {
     let tables = ["boxes.csv", CONTRASTS, "peeling.csv", SENSITIVITY, SETTINGS].map(str::to_owned);
-    sorted(tables, Kind::ALL.map(Kind::word).into_iter().chain(["boxes", "sensitivity"]))
+    sorted_file_names(tables, Kind::ALL.map(Kind::word).into_iter().chain(["boxes", "sensitivity"]))
 });
 
 /// These files and both forms of these pictures, by name.
-fn sorted<'n>(files: impl IntoIterator<Item = String>, pictures: impl IntoIterator<Item = &'n str>) -> Vec<String> {
+fn sorted_file_names<'n>(files: impl IntoIterator<Item = String>, pictures: impl IntoIterator<Item = &'n str>) -> Vec<String> {
     let pictures = pictures.into_iter().flat_map(|stem| ["png", "svg"].map(|form| format!("plots/{stem}.{form}")));
     let mut names: Vec<String> = files.into_iter().chain(pictures).collect();
     names.sort_unstable();
@@ -41,24 +41,24 @@ fn sorted<'n>(files: impl IntoIterator<Item = String>, pictures: impl IntoIterat
 }
 
 /// Files that depend on the machine or do not last.
-pub const OTHERS: [&str; 6] = [MANIFEST, TIMING, BLOCKS, SIDECAR, EARLIER, CHECKPOINT];
+pub const BOOKKEEPING_FILES: [&str; 6] = [MANIFEST, TIMING, BLOCKS, SIDECAR, EARLIER, CHECKPOINT];
 
 /// All files that belong into a result folder.
-pub fn names() -> impl Iterator<Item = &'static str> {
-    DERIVED.iter().chain(RESULTS.iter()).map(String::as_str).chain(OTHERS)
+pub fn known_file_names() -> impl Iterator<Item = &'static str> {
+    DERIVED_FILES.iter().chain(RESULT_FILES.iter()).map(String::as_str).chain(BOOKKEEPING_FILES)
 }
 
 /// Whether a file belongs into a result folder.
-pub fn listed(name: &str) -> bool {
-    names().any(|known| known == name)
+pub fn is_known_file(name: &str) -> bool {
+    known_file_names().any(|known| known == name)
 }
 
 /// Files that a sweep may consist of, or runs of one scenario.
-pub fn results(of_sweep: bool) -> impl Iterator<Item = &'static str> {
-    const SWEEP: [&str; 4] = ["design", "experiment", "plots/levers", "points"];
-    RESULTS.iter().map(String::as_str).filter(move |name| {
+pub fn result_files(of_sweep: bool) -> impl Iterator<Item = &'static str> {
+    const SWEEP_STEMS: [&str; 4] = ["design", "experiment", "plots/levers", "points"];
+    RESULT_FILES.iter().map(String::as_str).filter(move |name| {
         let stem = name.split('.').next().unwrap_or_default();
-        let is_of_sweep = SWEEP.contains(&stem);
+        let is_of_sweep = SWEEP_STEMS.contains(&stem);
         if of_sweep { is_of_sweep || !(name.starts_with("plots/") || OF_ONE_SCENARIO.contains(&stem)) } else { !is_of_sweep }
     })
 }
@@ -77,7 +77,7 @@ pub fn is_beyond_link(folder: &Path, name: &str) -> bool {
 ///
 /// # Errors
 /// When a link would lead elsewhere, and when the disk refuses.
-pub fn place(folder: &Path, name: &str) -> Result<PathBuf, Error> {
+pub fn prepare_path(folder: &Path, name: &str) -> Result<PathBuf, Error> {
     let path = folder.join(name);
     let parent = path.parent().unwrap_or(folder);
     if is_beyond_link(folder, name) {
@@ -105,12 +105,12 @@ pub fn hashes(folder: &Path, names: impl Iterator<Item = &'static str>, known: &
 }
 
 /// SHA-256 over name and content of the files that results consist of.
-pub fn hash_of(hashes: &Hashes) -> String {
-    identity::sha256(list(hashes).as_bytes())
+pub fn combined_hash(hashes: &Hashes) -> String {
+    identity::sha256(checksum_list(hashes).as_bytes())
 }
 
 /// Hashes and names line by line, as `sha256sum` writes and checks them.
-pub fn list(hashes: &Hashes) -> String {
+pub fn checksum_list(hashes: &Hashes) -> String {
     hashes.iter().map(|(name, hash)| format!("{hash}  {name}\n")).collect()
 }
 
@@ -120,8 +120,8 @@ mod tests {
 
     #[test]
     fn each_name_belongs_to_a_sweep_or_to_runs_of_one_scenario() {
-        let [runs, sweep] = [false, true].map(|of_sweep| results(of_sweep).collect::<Vec<&str>>());
-        assert!(RESULTS.iter().all(|name| runs.contains(&name.as_str()) || sweep.contains(&name.as_str())));
+        let [runs, sweep] = [false, true].map(|of_sweep| result_files(of_sweep).collect::<Vec<&str>>());
+        assert!(RESULT_FILES.iter().all(|name| runs.contains(&name.as_str()) || sweep.contains(&name.as_str())));
         for (name, of) in [("runs.csv", [true, true]), ("experiment.toml", [false, true]), ("plots/money.svg", [true, false])] {
             assert_eq!([runs.contains(&name), sweep.contains(&name)], of, "{name}");
         }

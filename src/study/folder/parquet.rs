@@ -18,13 +18,13 @@ use std::path::Path;
 use std::sync::Arc;
 
 /// Cells of a group of rows: 8 MB.
-const CELLS: usize = 1 << 20;
+const CELLS_PER_ROW_GROUP: usize = 1 << 20;
 
 /// Rows of a group at most.
-const ROWS: usize = 1 << 16;
+const MAX_ROWS_PER_GROUP: usize = 1 << 16;
 
-const TEXTS: [&str; 6] = ["run_id", "point", "status", "metric", "unit", "method"];
-const WHOLES: [&str; 3] = ["replicate", "n", "row"];
+const TEXT_COLUMNS: [&str; 6] = ["run_id", "point", "status", "metric", "unit", "method"];
+const INTEGER_COLUMNS: [&str; 3] = ["replicate", "n", "row"];
 
 /// Writes the table at `from` into a file.
 ///
@@ -34,13 +34,13 @@ pub fn write(from: &Path, axes: &Axes, file: &mut File) -> Result<(), Error> {
     let read = |error: csv::Error| Error::io("read", from)(error.into());
     let mut reader = csv::ReaderBuilder::new().from_path(from).map_err(read)?;
     let names: Vec<String> = reader.headers().map_err(read)?.iter().map(unguarded).map(str::to_owned).collect();
-    let mut columns: Vec<ColumnBuffer> = names.iter().map(|name| ColumnBuffer::new(holds(name, axes))).collect();
+    let mut columns: Vec<ColumnBuffer> = names.iter().map(|name| ColumnBuffer::new(column_type(name, axes))).collect();
     let failed = |error: io::Error| Error::io("write as Parquet", from)(error);
     let writing = |error: ParquetError| failed(io::Error::other(error));
     let mut out = BufWriter::new(file);
     let schema = schema(&names, &columns).map_err(writing)?;
     let mut writer = SerializedFileWriter::new(&mut out, schema, Arc::new(properties(&names, &columns))).map_err(writing)?;
-    let most = (CELLS / names.len().max(1)).clamp(1, ROWS);
+    let most = (CELLS_PER_ROW_GROUP / names.len().max(1)).clamp(1, MAX_ROWS_PER_GROUP);
     let mut row = csv::StringRecord::new();
     let mut n = 0;
     loop {
@@ -67,11 +67,11 @@ pub fn write(from: &Path, axes: &Axes, file: &mut File) -> Result<(), Error> {
 }
 
 /// What a column holds, by its name.
-fn holds(name: &str, axes: &Axes) -> Holds {
+fn column_type(name: &str, axes: &Axes) -> Holds {
     match name {
         _ if axes.contains_key(name) => axes[name],
-        _ if TEXTS.contains(&name) => Holds::Text,
-        _ if WHOLES.contains(&name) => Holds::Whole,
+        _ if TEXT_COLUMNS.contains(&name) => Holds::Text,
+        _ if INTEGER_COLUMNS.contains(&name) => Holds::Whole,
         _ => Holds::Number,
     }
 }
@@ -107,7 +107,7 @@ fn properties(names: &[String], columns: &[ColumnBuffer]) -> WriterProperties {
 /// A column of the rows at hand.
 struct ColumnBuffer {
     /// 1 where there is a value, 0 where there is none.
-    there: Vec<i16>,
+    definition_levels: Vec<i16>,
     values: Buffer,
 }
 
@@ -124,12 +124,12 @@ impl ColumnBuffer {
             Holds::Whole => Buffer::Whole(Vec::new()),
             Holds::Number => Buffer::Number(Vec::new()),
         };
-        ColumnBuffer { there: Vec::new(), values }
+        ColumnBuffer { definition_levels: Vec::new(), values }
     }
 
     /// Adds a cell; `None` if it is not what the column holds.
     fn push(&mut self, cell: &str) -> Option<()> {
-        self.there.push(i16::from(!cell.is_empty()));
+        self.definition_levels.push(i16::from(!cell.is_empty()));
         if cell.is_empty() {
             return Some(());
         }
@@ -144,11 +144,11 @@ impl ColumnBuffer {
     /// Writes the cells so far and forgets them.
     fn flush(&mut self, mut chunk: SerializedColumnWriter) -> Result<(), ParquetError> {
         match &mut self.values {
-            Buffer::Text(values) => write_batch::<ByteArrayType>(&mut chunk, values, &self.there)?,
-            Buffer::Whole(values) => write_batch::<Int64Type>(&mut chunk, values, &self.there)?,
-            Buffer::Number(values) => write_batch::<DoubleType>(&mut chunk, values, &self.there)?,
+            Buffer::Text(values) => write_batch::<ByteArrayType>(&mut chunk, values, &self.definition_levels)?,
+            Buffer::Whole(values) => write_batch::<Int64Type>(&mut chunk, values, &self.definition_levels)?,
+            Buffer::Number(values) => write_batch::<DoubleType>(&mut chunk, values, &self.definition_levels)?,
         }
-        self.there.clear();
+        self.definition_levels.clear();
         chunk.close()
     }
 }
@@ -156,9 +156,9 @@ impl ColumnBuffer {
 fn write_batch<T: DataType>(
     chunk: &mut SerializedColumnWriter,
     values: &mut Vec<T::T>,
-    there: &[i16],
+    definition_levels: &[i16],
 ) -> Result<(), ParquetError> {
-    chunk.typed::<T>().write_batch(values, Some(there), None)?;
+    chunk.typed::<T>().write_batch(values, Some(definition_levels), None)?;
     values.clear();
     Ok(())
 }
@@ -188,7 +188,7 @@ mod tests {
         let place = tempfile::tempdir().expect("a folder can be made");
         let (table, copy) = (place.path().join("t.csv"), place.path().join("t.parquet"));
         let mut text = "run_id,replicate,status,window,\"a,b\"\n".to_owned();
-        let n = ROWS + 7;
+        let n = MAX_ROWS_PER_GROUP + 7;
         for row in 0..n {
             let value = if row % 3 == 0 { String::new() } else { crate::folder::cell(Some(row as f64 / 7.0)) };
             text += &format!("{row:016x},{row},ok,\"{} h, or so\",{value}\n", row % 5);

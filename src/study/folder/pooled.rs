@@ -12,12 +12,12 @@ use folkmoot_model::scenario::Scenario;
 use std::ops::Range;
 
 /// The metric that is pooled.
-const IMBALANCE: &str = "power_imbalance";
+const IMBALANCE_METRIC: &str = "power_imbalance";
 
 /// Decisions in which each group was decisive, over the runs of one scenario.
 #[derive(Default)]
 pub struct Decisiveness {
-    fair: Vec<f64>,
+    fair_split: Vec<f64>,
     /// Column of the metric.
     place: Option<usize>,
     /// Columns of the shares, by group.
@@ -33,13 +33,14 @@ pub struct Decisiveness {
 impl Decisiveness {
     /// Nothing seen yet; `columns` are those of the scenario, with their numbers in the table.
     pub fn new<'c>(scenario: &Scenario, columns: impl IntoIterator<Item = (usize, &'c Column)>) -> Decisiveness {
-        let fair = Groups::fair_split(scenario);
-        let mut pooled = Decisiveness { all: vec![0.0; fair.len()], fair, without: Some(Vec::new()), ..Decisiveness::default() };
+        let fair_split = Groups::fair_split(scenario);
+        let mut pooled =
+            Decisiveness { all: vec![0.0; fair_split.len()], fair_split, without: Some(Vec::new()), ..Decisiveness::default() };
         for (place, column) in columns {
             match column.family() {
                 Some("decisive_share_<group>") => pooled.shares.push(place),
                 Some("decisions_<kind>") => pooled.decisions.push(place),
-                None if column.id == IMBALANCE => pooled.place = Some(place),
+                None if column.id == IMBALANCE_METRIC => pooled.place = Some(place),
                 _ => {}
             }
         }
@@ -54,16 +55,16 @@ impl Decisiveness {
 
     /// First look at a run: counts it. `cells` are the columns from `first` on.
     pub fn count(&mut self, first: usize, cells: &[f64]) {
-        if let Some(counts) = self.counts(first, cells) {
+        if let Some(counts) = self.decisive_counts(first, cells) {
             self.all.iter_mut().zip(counts).for_each(|(sum, count)| *sum += count);
         }
     }
 
     /// Second look at a run, when all are counted: leaves it out.
     pub fn leave_out(&mut self, first: usize, cells: &[f64]) {
-        let Some(counts) = self.counts(first, cells) else { return };
+        let Some(counts) = self.decisive_counts(first, cells) else { return };
         let rest: Vec<f64> = self.all.iter().zip(counts).map(|(sum, count)| sum - count).collect();
-        match (imbalance(&rest, &self.fair), &mut self.without) {
+        match (imbalance(&rest, &self.fair_split), &mut self.without) {
             (Some(distance), Some(without)) => without.push(distance),
             _ => self.without = None,
         }
@@ -72,7 +73,7 @@ impl Decisiveness {
     /// Puts what all runs say together in the place of the mean over runs, where this is the column of the metric.
     pub fn correct(&self, column: usize, answer: &mut Statistics) {
         let summary = answer.summary.as_mut().filter(|_| self.place == Some(column));
-        let (Some(summary), Some(estimate)) = (summary, imbalance(&self.all, &self.fair)) else { return };
+        let (Some(summary), Some(estimate)) = (summary, imbalance(&self.all, &self.fair_split)) else { return };
         let interval = self.without.as_ref().and_then(|without| stats::jackknife(estimate, without, LEVEL));
         summary.mean = estimate;
         summary.interval =
@@ -80,7 +81,7 @@ impl Decisiveness {
     }
 
     /// Decisions of one run in which each group was decisive; `None` if the run decided nothing, or failed.
-    fn counts(&self, first: usize, cells: &[f64]) -> Option<Vec<f64>> {
+    fn decisive_counts(&self, first: usize, cells: &[f64]) -> Option<Vec<f64>> {
         let of = |place: &usize| Some(cells[*place - first]).filter(|value| !value.is_nan());
         let decisions: f64 = self.decisions.iter().filter_map(of).sum();
         self.shares.iter().map(|place| of(place).map(|share| (share * decisions).round())).collect()
@@ -91,7 +92,7 @@ impl Decisiveness {
 ///
 /// # Errors
 /// When the rows cannot be read.
-pub fn look(rows: &Rows, pools: &mut [Decisiveness], order: impl Fn(usize) -> usize) -> Result<(), Error> {
+pub fn pool_runs(rows: &Rows, pools: &mut [Decisiveness], order: impl Fn(usize) -> usize) -> Result<(), Error> {
     let ranges = || pools.iter().filter_map(Decisiveness::columns);
     let (Some(start), Some(end)) = (ranges().map(|range| range.start).min(), ranges().map(|range| range.end).max()) else {
         return Ok(());
@@ -113,8 +114,8 @@ mod tests {
         let scenario = Scenario::parse("two", text).unwrap_or_else(|problems| panic!("{problems}"));
         let columns = Columns::of(&scenario);
         let mut pooled = Decisiveness::new(&scenario, columns.all().enumerate());
-        pooled.fair = vec![0.0; scenario.groups.len()];
-        pooled.fair[..2].copy_from_slice(&[0.5, 0.5]);
+        pooled.fair_split = vec![0.0; scenario.groups.len()];
+        pooled.fair_split[..2].copy_from_slice(&[0.5, 0.5]);
         let row = |run: &[f64; 2]| -> Vec<f64> {
             let mut group = 0;
             let value = |column: &Column| match column.family() {

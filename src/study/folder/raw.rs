@@ -31,7 +31,8 @@ pub fn write(folder: &Folder, rows: &Rows, order: &[u32], threads: &ThreadPool) 
         let mut out = BufWriter::new(file);
         let mut wrong = out.write_all(header(layout).as_bytes()).err();
         rows.each_part(&layout.series(), |first, values| {
-            let heads: std::io::Result<Vec<String>> = table.by_ref().take(values[0].len()).map(|line| line.map(head)).collect();
+            let heads: std::io::Result<Vec<String>> =
+                table.by_ref().take(values[0].len()).map(|line| line.map(key_cells)).collect();
             let heads = heads.unwrap_or_else(|error| {
                 wrong.get_or_insert(error);
                 Vec::new()
@@ -61,7 +62,7 @@ pub fn refuse_missing(folder: &Path) -> Result<(), Error> {
 }
 
 /// The first three cells of a row, with the commas behind them.
-fn head(mut line: String) -> String {
+fn key_cells(mut line: String) -> String {
     let end = line.match_indices(',').nth(2).map_or(0, |(at, _)| at + 1);
     line.truncate(end);
     line

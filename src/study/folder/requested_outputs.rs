@@ -4,7 +4,7 @@
 //! folder, a list of hashes in `sha256sum` format does.
 
 use super::atomic_write;
-use super::claim::{Folder, PATIENCE};
+use super::claim::{Folder, LOCK_RETRIES};
 use super::file_names::MANIFEST;
 use super::manifest::Manifest;
 use super::owned_files::{self, Hashes};
@@ -38,19 +38,19 @@ pub struct Delivery {
 /// For a name that is not listed, beside results: `--force` would leave it behind.
 pub fn leave(path: &Path, files: &[(impl AsRef<str>, Vec<u8>)], force: bool) -> Result<Delivery, Error> {
     fs::create_dir_all(path).map_err(Error::io("make the folder", path))?;
-    let _folder = Folder::held(path, PATIENCE)?;
+    let _folder = Folder::acquire(path, LOCK_RETRIES)?;
     let mut manifest = Manifest::read(path)?;
-    let mut alone = written(path);
-    let (mut left, mut ready) = (Delivery::default(), atomic_write::Ready::default());
+    let mut alone = read_written_hashes(path);
+    let (mut left, mut ready) = (Delivery::default(), atomic_write::StagedFiles::default());
     let (mut gone, mut others) = (Vec::new(), Vec::new());
     for (name, bytes) in files {
         let name = name.as_ref();
-        assert!(manifest.is_none() || owned_files::listed(name), "`{name}` is not among the files of a result folder");
+        assert!(manifest.is_none() || owned_files::is_known_file(name), "`{name}` is not among the files of a result folder");
         let is_there = fs::symlink_metadata(path.join(name)).is_ok();
         if bytes.is_empty() && !is_there {
             continue;
         }
-        let place = owned_files::place(path, name)?;
+        let place = owned_files::prepare_path(path, name)?;
         if is_there && !force {
             left.kept.push(place);
             continue;
@@ -63,7 +63,7 @@ pub fn leave(path: &Path, files: &[(impl AsRef<str>, Vec<u8>)], force: bool) -> 
             gone.extend(Some(place).filter(|_| is_ours));
             continue;
         }
-        ready.add(&place, atomic_write::writing(&place, bytes))?;
+        ready.add(&place, atomic_write::bytes_writer(&place, bytes))?;
         if is_there && !is_ours {
             others.push(place.clone());
         }
@@ -73,11 +73,11 @@ pub fn leave(path: &Path, files: &[(impl AsRef<str>, Vec<u8>)], force: bool) -> 
     }
     let known = match &manifest {
         Some(manifest) => manifest.files.as_ref().map(|_| (MANIFEST, manifest.text())),
-        None => Some((WRITTEN, owned_files::list(&alone))),
+        None => Some((WRITTEN, owned_files::checksum_list(&alone))),
     };
     if let Some((name, text)) = known.filter(|_| !left.written.is_empty()) {
         let place = path.join(name);
-        ready.add(&place, atomic_write::writing(&place, text.as_bytes()))?;
+        ready.add(&place, atomic_write::bytes_writer(&place, text.as_bytes()))?;
     }
     left.aside = others.iter().map(|other| atomic_write::set_aside(other)).collect::<Result<_, Error>>()?;
     ready.place()?;
@@ -90,9 +90,9 @@ pub fn leave(path: &Path, files: &[(impl AsRef<str>, Vec<u8>)], force: bool) -> 
 /// # Errors
 /// When another process holds the folder for long, and when a file cannot be removed or renamed.
 pub fn withdraw(path: &Path, names: &[&str]) -> Result<Vec<PathBuf>, Error> {
-    let (known, mut aside) = (written(path), Vec::new());
+    let (known, mut aside) = (read_written_hashes(path), Vec::new());
     for name in names.iter().filter(|name| fs::symlink_metadata(path.join(name)).is_ok()) {
-        let (_folder, place) = (Folder::held(path, PATIENCE)?, path.join(name));
+        let (_folder, place) = (Folder::acquire(path, LOCK_RETRIES)?, path.join(name));
         if owned_files::is_as_written(&place, known.get(*name)) {
             atomic_write::remove(&place)?;
         } else {
@@ -103,7 +103,7 @@ pub fn withdraw(path: &Path, names: &[&str]) -> Result<Vec<PathBuf>, Error> {
 }
 
 /// The hashes of what we wrote into a folder without a manifest; where nobody says, nothing there is ours.
-fn written(folder: &Path) -> Hashes {
+fn read_written_hashes(folder: &Path) -> Hashes {
     let text = Limit::SMALL.read_text(&folder.join(WRITTEN)).unwrap_or_default();
     let lines = text.lines().filter_map(|line| line.split_once("  "));
     lines.map(|(hash, name)| (name.to_owned(), hash.to_owned())).collect()

@@ -6,8 +6,8 @@
 //!            \-> runs.blocks    full blocks of it, stored by column; then the journal restarts
 //! ```
 
-use super::append_only::Tail;
-use super::column_blocks::{Blocks, laid_down};
+use super::append_only::AppendOnlyFile;
+use super::column_blocks::{Blocks, encode_block};
 use super::file_names::{BLOCKS, RUNS, SIDECAR};
 use super::journal;
 use super::layout::{Entries, Entry, Layout};
@@ -28,8 +28,8 @@ type IsDue<'f> = &'f mut dyn FnMut(&Run) -> bool;
 /// The rows of a run under way.
 pub struct Rows {
     layout: Layout,
-    table: Tail,
-    journal: Tail,
+    table: AppendOnlyFile,
+    journal: AppendOnlyFile,
     blocks: Blocks,
     counts: Counts,
     /// The rows after the last full block, field after field of each.
@@ -43,14 +43,14 @@ impl Rows {
     /// # Errors
     /// When a file cannot be opened, read or cut.
     pub fn open(folder: &Path, layout: Layout, due: &mut dyn FnMut(&Run) -> bool) -> Result<Rows, Error> {
-        let table = Tail::open(folder.join(RUNS))?;
-        let journal = Tail::open(folder.join(SIDECAR))?;
+        let table = AppendOnlyFile::open(folder.join(RUNS))?;
+        let journal = AppendOnlyFile::open(folder.join(SIDECAR))?;
         let blocks = Blocks::open(folder.join(BLOCKS), layout.n_values())?;
         let mut rows = Rows { layout, table, journal, blocks, counts: Counts::default(), latest: Vec::new() };
-        let found = rows.keep_common(due).map_err(Error::io("read", folder))?;
-        rows.start(&found)?;
+        let found = rows.recover_consistent_rows(due).map_err(Error::io("read", folder))?;
+        rows.truncate_to_prefix(&found)?;
         // A crash may have come between the row that fills a block and the block.
-        rows.lay_down()?;
+        rows.flush_full_block()?;
         Ok(rows)
     }
 
@@ -75,12 +75,12 @@ impl Rows {
     /// When the disk refuses. A row that only the journal has is cut off when the run is taken up again.
     pub fn append(&mut self, entry: &Entry) -> Result<(), Error> {
         let mut record = Vec::new();
-        journal::sealed(&entry.fields, &mut record);
+        journal::append_with_checksum(&entry.fields, &mut record);
         self.journal.add(&record)?;
         self.table.add(entry.line.as_bytes())?;
         self.counts.add(entry.run.status);
         self.latest.extend(&entry.fields);
-        self.lay_down()
+        self.flush_full_block()
     }
 
     /// Adds many rows. What a crash leaves of them may end with the last full block.
@@ -99,7 +99,7 @@ impl Rows {
         while !rest.is_empty() {
             let (now, later) = rest.split_at(rest.len().min(full - self.latest.len()));
             self.latest.extend(now);
-            self.lay_down()?;
+            self.flush_full_block()?;
             rest = later;
         }
         Ok(())
@@ -117,7 +117,7 @@ impl Rows {
             let group = start..columns.end.min(start + at_once);
             values.resize_with(group.len(), || Vec::with_capacity(n_rows));
             values.iter_mut().for_each(Vec::clear);
-            let read = self.blocks.columns(0..self.blocks.n(), &group, &mut values);
+            let read = self.blocks.columns(0..self.blocks.n_blocks(), &group, &mut values);
             read.map_err(Error::io("read", &self.journal.path))?;
             self.read_latest(&group, &mut values);
             take(&values);
@@ -147,9 +147,9 @@ impl Rows {
     pub fn each_part(&self, columns: &Range<usize>, mut take: impl FnMut(usize, &[Vec<f64>])) -> Result<(), Error> {
         let mut values = vec![Vec::new(); columns.len()];
         let mut first = 0;
-        for block in 0..=self.blocks.n() {
+        for block in 0..=self.blocks.n_blocks() {
             values.iter_mut().for_each(Vec::clear);
-            if block < self.blocks.n() {
+            if block < self.blocks.n_blocks() {
                 let read = self.blocks.columns(block..block + 1, columns, &mut values);
                 read.map_err(Error::io("read", &self.journal.path))?;
             } else {
@@ -169,29 +169,29 @@ impl Rows {
     }
 
     /// Makes a block of the latest rows if they fill one, and begins the journal anew.
-    fn lay_down(&mut self) -> Result<(), Error> {
+    fn flush_full_block(&mut self) -> Result<(), Error> {
         let full = self.blocks.rows() * self.layout.n_fields();
         if self.latest.len() < full {
             return Ok(());
         }
         assert_eq!(self.latest.len(), full, "rows come one by one, or up to the end of a block");
-        self.blocks.push(&laid_down(&self.latest, self.layout.n_fields()))?;
+        self.blocks.push(&encode_block(&self.latest, self.layout.n_fields()))?;
         self.latest.clear();
-        self.journal.cut_to(journal::HEADER_LEN)
+        self.journal.truncate_to(journal::HEADER_LEN)
     }
 
     /// Reads how much of the files is whole and alike.
-    fn keep_common(&mut self, due: IsDue) -> io::Result<Common> {
+    fn recover_consistent_rows(&mut self, due: IsDue) -> io::Result<ConsistentPrefix> {
         let mut table = BufReader::with_capacity(1 << 16, File::open(&self.table.path)?);
         let head = &self.layout.header;
         if !begins_with(&mut table, head.as_bytes())? {
-            return Ok(Common::default());
+            return Ok(ConsistentPrefix::default());
         }
-        let mut common = Common { table: head.len() as u64, ..Common::default() };
+        let mut common = ConsistentPrefix { table: head.len() as u64, ..ConsistentPrefix::default() };
         let n_fields = self.layout.n_fields();
         while let Some(block) = self.blocks.read_next()? {
             for row in block.chunks_exact(n_fields) {
-                if !self.keep_row(row, &mut table, due, &mut common)? {
+                if !self.recover_row(row, &mut table, due, &mut common)? {
                     self.blocks.forget_last();
                     return Ok(common);
                 }
@@ -201,10 +201,10 @@ impl Rows {
         let mut journal = BufReader::new(File::open(&self.journal.path)?);
         common.journal = begins_with(&mut journal, &journal::header(self.layout.n_values()))?;
         let mut record = vec![0; journal::record_len(self.layout.n_values())];
-        while common.journal && journal::read_whole(&mut journal, &mut record)? {
-            let words: Vec<u64> = journal::words(&record).collect();
-            let Some(row) = journal::whole(&words) else { break };
-            if !self.keep_row(row, &mut table, due, &mut common)? {
+        while common.journal && journal::read_exact_or_eof(&mut journal, &mut record)? {
+            let words: Vec<u64> = journal::decode_words(&record).collect();
+            let Some(row) = journal::verify_checksum(&words) else { break };
+            if !self.recover_row(row, &mut table, due, &mut common)? {
                 break;
             }
         }
@@ -212,8 +212,8 @@ impl Rows {
     }
 
     /// Keeps a row if the table says the same and it has its turn.
-    fn keep_row(&mut self, row: &[u64], table: &mut impl Read, due: IsDue, common: &mut Common) -> io::Result<bool> {
-        let run = journal::run_of(row, self.layout.n_metrics).filter(|run| run.point < self.layout.stems.len());
+    fn recover_row(&mut self, row: &[u64], table: &mut impl Read, due: IsDue, common: &mut ConsistentPrefix) -> io::Result<bool> {
+        let run = journal::decode_run(row, self.layout.n_metrics).filter(|run| run.point < self.layout.stems.len());
         let Some(run) = run else { return Ok(false) };
         let line = self.layout.row(&run);
         if !begins_with(table, line.as_bytes())? || !due(&run) {
@@ -226,27 +226,27 @@ impl Rows {
     }
 
     /// Cuts off what is not common, and writes what a fresh beginning needs.
-    fn start(&mut self, common: &Common) -> Result<(), Error> {
-        self.table.cut_to(common.table)?;
+    fn truncate_to_prefix(&mut self, common: &ConsistentPrefix) -> Result<(), Error> {
+        self.table.truncate_to(common.table)?;
         if common.table == 0 {
             self.table.add(self.layout.header.as_bytes())?;
         }
         // The journal holds the latest rows and nothing else; where a block was torn, they come from its beginning.
         let n_latest = self.latest.len() / self.layout.n_fields();
         let length = journal::HEADER_LEN + (n_latest * journal::record_len(self.layout.n_values())) as u64;
-        self.journal.cut_to(if common.journal { length } else { 0 })?;
+        self.journal.truncate_to(if common.journal { length } else { 0 })?;
         if !common.journal {
             let mut bytes = journal::header(self.layout.n_values()).to_vec();
-            self.latest.chunks_exact(self.layout.n_fields()).for_each(|row| journal::sealed(row, &mut bytes));
+            self.latest.chunks_exact(self.layout.n_fields()).for_each(|row| journal::append_with_checksum(row, &mut bytes));
             self.journal.add(&bytes)?;
         }
-        self.blocks.cut()
+        self.blocks.truncate_to_known_blocks()
     }
 }
 
 /// What the files of a run under way have in common.
 #[derive(Default)]
-struct Common {
+struct ConsistentPrefix {
     /// Bytes of the table.
     table: u64,
     /// Whether the rows after them are those of the journal.
@@ -256,5 +256,5 @@ struct Common {
 /// Whether the next bytes are these.
 fn begins_with(file: &mut impl Read, expected: &[u8]) -> io::Result<bool> {
     let mut found = vec![0; expected.len()];
-    Ok(journal::read_whole(file, &mut found)? && found == expected)
+    Ok(journal::read_exact_or_eof(file, &mut found)? && found == expected)
 }

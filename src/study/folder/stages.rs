@@ -28,7 +28,7 @@ pub fn to_csv(scenario: &Scenario, rows: &Rows) -> Result<Vec<u8>, Error> {
 pub fn read(folder: &Folder) -> Result<Vec<StageTotals>, Error> {
     let (path, mut stages) = (folder.path().join(STAGES), Vec::new());
     if path.exists() {
-        table::each_row(&path, |row| stages.extend(totals(row)))?;
+        table::each_row(&path, |row| stages.extend(parse_totals(row)))?;
     }
     Ok(stages)
 }
@@ -40,7 +40,7 @@ fn row(totals: StageTotals) -> Vec<String> {
     head.into_iter().chain(counts.values().map(|n| n.to_string())).collect()
 }
 
-fn totals(row: &StringRecord) -> Option<StageTotals> {
+fn parse_totals(row: &StringRecord) -> Option<StageTotals> {
     let mut cells = row.iter().map(unguarded);
     Some(StageTotals {
         kind: cells.next()?.to_owned(),

@@ -97,12 +97,12 @@ pub fn read_back(folder: &Folder, scenario: &Scenario) -> Result<Vec<Finding>, E
 /// When it is not there or is no such table.
 pub fn each_answer(folder: &Folder, before: usize, mut take: impl FnMut(&str, Statistics)) -> Result<(), Error> {
     table::each_row(&folder.path().join("summary.csv"), |row| {
-        take(row.get(0).unwrap_or_default(), answer_of(row, before).unwrap_or_default());
+        take(row.get(0).unwrap_or_default(), parse_statistics(row, before).unwrap_or_default());
     })
 }
 
 /// What a row says behind its first cells; `None` where the metric has no value.
-fn answer_of(row: &csv::StringRecord, before: usize) -> Option<Statistics> {
+fn parse_statistics(row: &csv::StringRecord, before: usize) -> Option<Statistics> {
     let cell = |place: usize| row.get(before + place).filter(|cell| !cell.is_empty());
     let number = |place: usize| cell(place)?.parse::<f64>().ok();
     let interval = |low, high, method| Some(Interval { low: number(low)?, high: number(high)?, method });
@@ -132,7 +132,7 @@ mod tests {
         for values in [vec![], vec![0.1], vec![0.3, 0.1, 1.0 / 3.0], (0..40).map(|n| f64::from(n) / 7.0).collect()] {
             for kind in [Kind::Mean, Kind::YesNo, Kind::Count] {
                 let answer = Statistics::of(&mut values.clone(), kind);
-                let read = answer_of(&csv::StringRecord::from(row(metric, &answer)), 0);
+                let read = parse_statistics(&csv::StringRecord::from(row(metric, &answer)), 0);
                 assert_eq!(read.unwrap_or_default(), answer, "{values:?}");
             }
         }

@@ -66,11 +66,11 @@ pub fn refuse(format: Format) -> Result<(), Error> {
 /// # Errors
 /// When the disk refuses.
 pub fn write_parquet(folder: &Folder, format: Format, axes: &Axes) -> Result<(), Error> {
-    for stem in tables(folder) {
+    for stem in table_stems(folder) {
         let (table, copy) = (folder.path().join(format!("{stem}.csv")), format!("{stem}.parquet"));
         #[cfg(feature = "parquet")]
         if format == Format::Parquet && table.is_file() {
-            folder.fill(&copy, |file| super::parquet::write(&table, own_types(stem).as_ref().unwrap_or(axes), file))?;
+            folder.fill(&copy, |file| super::parquet::write(&table, table_column_types(stem).as_ref().unwrap_or(axes), file))?;
             continue;
         }
         let _ = (&table, format, axes);
@@ -80,14 +80,14 @@ pub fn write_parquet(folder: &Folder, format: Format, axes: &Axes) -> Result<(),
 }
 
 /// Returns the stems of the tables that results in this folder may have. A sweep has no `stages.csv` or `without.csv` of its own.
-fn tables(folder: &Folder) -> impl Iterator<Item = &'static str> {
+fn table_stems(folder: &Folder) -> impl Iterator<Item = &'static str> {
     let is_sweep = folder.path().join(POINTS).is_file();
     TABLES.into_iter().filter(move |stem| !is_sweep || !OF_ONE_SCENARIO.contains(stem))
 }
 
 /// Returns the column types of `stages.csv` and `without.csv`, whose column names mean something else in other tables.
 #[cfg(feature = "parquet")]
-fn own_types(stem: &str) -> Option<Axes> {
+fn table_column_types(stem: &str) -> Option<Axes> {
     use super::columns::fixed::{COUNT, OF_STAGES, OF_WITHOUT};
     let (columns, counts) = match stem {
         "stages" => (OF_STAGES, folkmoot_model::metrics::StageCounts::COLUMNS),
@@ -109,7 +109,7 @@ fn own_types(stem: &str) -> Option<Axes> {
 /// When somebody changed the folder, or the disk refuses.
 pub fn add_parquet(folder: &Folder, mut manifest: Manifest, format: Format, axes: &Axes) -> Result<(), Error> {
     let has = |stem: &str, form: &str| folder.path().join(format!("{stem}.{form}")).is_file();
-    if format == Format::Csv || tables(folder).all(|stem| has(stem, "parquet") || !has(stem, "csv")) {
+    if format == Format::Csv || table_stems(folder).all(|stem| has(stem, "parquet") || !has(stem, "csv")) {
         return Ok(());
     }
     folder.refuse_changed(!manifest.fits(folder.path())?)?;

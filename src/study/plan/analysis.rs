@@ -26,22 +26,22 @@ pub struct Analysis {
 ///
 /// # Errors
 /// When the baseline names no lever, or not one setting that is run.
-pub fn of(experiment: &Experiment, points: &[Point]) -> Result<Analysis, Problems> {
+pub fn requested_analysis(experiment: &Experiment, points: &[Point]) -> Result<Analysis, Problems> {
     Ok(Analysis {
         cases: experiment.top.cases.clone(),
-        baseline: baseline(experiment, points)?,
+        baseline: resolve_baseline(experiment, points)?,
         depends: experiment.levers.is_for_sensitivity() || experiment.worlds.is_for_sensitivity(),
     })
 }
 
-fn baseline(experiment: &Experiment, points: &[Point]) -> Result<Vec<(usize, String)>, Problems> {
+fn resolve_baseline(experiment: &Experiment, points: &[Point]) -> Result<Vec<(usize, String)>, Problems> {
     let Some(first) = experiment.baseline.first() else { return Ok(Vec::new()) };
     let paths: Vec<&str> = experiment.levers.axes.iter().map(|axis| axis.path.as_str()).collect();
     let wrong = |span: &Range<usize>, message: String| experiment.document.problem(Some(span.clone()), message);
     let mut parts = Vec::new();
     for (path, span, value) in &experiment.baseline {
         let axis = named(path, &paths).map_err(|what| Problems::from(wrong(span, what)))?;
-        let none = || Problems::from(wrong(span, format!("there is no lever `{path}`")).hint(levers(&paths)));
+        let none = || Problems::from(wrong(span, format!("there is no lever `{path}`")).hint(levers_hint(&paths)));
         parts.push((axis.ok_or_else(none)?, value.shown()));
     }
     let same = |cell: &str, value: &str| cell == value || quantity(cell).is_some_and(|one| quantity(value) == Some(one));
@@ -57,6 +57,6 @@ fn baseline(experiment: &Experiment, points: &[Point]) -> Result<Vec<(usize, Str
     }
 }
 
-fn levers(paths: &[&str]) -> String {
+fn levers_hint(paths: &[&str]) -> String {
     if paths.is_empty() { "the experiment has no levers".to_owned() } else { format!("the levers are `{}`", paths.join("`, `")) }
 }

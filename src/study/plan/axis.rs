@@ -10,7 +10,7 @@
 
 use super::dependent_bounds::{self, Between};
 use super::named;
-use super::value::{Form, Value, at, rounded, stepped, value};
+use super::value::{Notation, Value, at, round_decimal, stepped_values, value};
 use folkmoot_model::scenario::{Distribution, Document, Law, Node, Number, Positive, Problems, number, quantity};
 use serde::Deserialize;
 use std::ops::Range;
@@ -22,7 +22,7 @@ pub enum Domain {
     /// One of these.
     Listed(Vec<Value>),
     /// A number drawn from a law, and how it is written.
-    Drawn(Distribution, Form),
+    Drawn(Distribution, Notation),
     /// What stands between bounds of which another axis sets one.
     Between(Between),
 }
@@ -46,7 +46,7 @@ impl Axis {
     pub fn read(document: &Document, path: &str, span: Range<usize>, node: &Node, above: &[Axis]) -> Result<Axis, Problems> {
         let levels = match node.get_ref() {
             DeValue::Array(values) => Domain::Listed(values.iter().map(|node| value(document, node)).collect::<Result<_, _>>()?),
-            DeValue::Table(table) => spread(document, node, table, above)?,
+            DeValue::Table(table) => read_range_or_distribution(document, node, table, above)?,
             _ => {
                 let message = "expected a list of values, a range or a distribution, found one value";
                 let hint = "a list has brackets, as in `[1, 2]`; a value that does not vary belongs in the scenario";
@@ -82,13 +82,13 @@ impl Axis {
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Steps {
+struct SteppedRange {
     from: Number,
     to: Number,
     step: Positive,
 }
 
-fn spread(document: &Document, node: &Node, table: &DeTable, above: &[Axis]) -> Result<Domain, Problems> {
+fn read_range_or_distribution(document: &Document, node: &Node, table: &DeTable, above: &[Axis]) -> Result<Domain, Problems> {
     let (mut written, mut rest) = (DeTable::new(), DeTable::new());
     for (key, value) in table {
         let to = if ["whole", "unit"].contains(&key.get_ref().as_ref()) { &mut written } else { &mut rest };
@@ -96,20 +96,20 @@ fn spread(document: &Document, node: &Node, table: &DeTable, above: &[Axis]) -> 
     }
     let worded = |error: toml::de::Error| Problems::from(document.worded(&error, Some(node.span())));
     let part = |table| ValueDeserializer::from(toml::Spanned::new(node.span(), DeValue::Table(table)));
-    let form = Form::deserialize(part(written)).map_err(worded)?;
+    let form = Notation::deserialize(part(written)).map_err(worded)?;
     let range = |bounds, unit| {
         let hint = "`{ from = 1, to = 5, step = 2 }` means 1, 3 and 5";
-        let values = stepped(bounds, unit).map_err(|message| document.problem(Some(node.span()), message).hint(hint))?;
+        let values = stepped_values(bounds, unit).map_err(|message| document.problem(Some(node.span()), message).hint(hint))?;
         Ok(Domain::Listed(values.map(|value| Value { span: Some(node.span()), ..value }).collect()))
     };
-    match with_units(&rest).filter(|_| form.unit.is_none()).as_ref().map(|(numbers, unit)| (&numbers[..], Some(unit.clone()))) {
+    match parse_units(&rest).filter(|_| form.unit.is_none()).as_ref().map(|(numbers, unit)| (&numbers[..], Some(unit.clone()))) {
         Some((&[from, to, step], unit)) if step > 0.0 => return range([from, to, step], unit),
         Some((&[low, high], unit)) if low <= high => {
-            return Ok(Domain::Drawn(Distribution::Uniform { low, high }, Form { unit, ..form }));
+            return Ok(Domain::Drawn(Distribution::Uniform { low, high }, Notation { unit, ..form }));
         }
         _ => {}
     }
-    if dependent_bounds::refers(&rest) {
+    if dependent_bounds::has_named_bound(&rest) {
         return Between::read(document, node, &rest, form, |word| find_bound(word, above)).map(Domain::Between);
     }
     let is_range = ["from", "to", "step"].iter().any(|key| rest.contains_key(*key));
@@ -117,31 +117,32 @@ fn spread(document: &Document, node: &Node, table: &DeTable, above: &[Axis]) -> 
         let Law(law) = Law::deserialize(part(rest)).map_err(worded)?;
         return Ok(Domain::Drawn(law, form));
     }
-    let Steps { from, to, step } = Steps::deserialize(part(rest)).map_err(worded)?;
+    let SteppedRange { from, to, step } = SteppedRange::deserialize(part(rest)).map_err(worded)?;
     range([from.0, to.0, step.0], form.unit)
 }
 
 /// Reads a range or a uniform distribution whose numbers each have a unit: `{ from = "1 day", to = "1 week", step = "2 days" }`. Returns
 /// the numbers in the smallest of their units, and that unit.
-fn with_units(table: &DeTable) -> Option<(Vec<f64>, String)> {
+fn parse_units(table: &DeTable) -> Option<(Vec<f64>, String)> {
     let nodes: Vec<&Node> = match table.get("uniform") {
         Some(bounds) => bounds.get_ref().as_array().filter(|bounds| bounds.len() == 2 && table.len() == 1)?.iter().collect(),
         None => ["from", "to", "step"].iter().map(|key| table.get(*key).filter(|_| table.len() == 3)).collect::<Option<_>>()?,
     };
     let texts: Vec<&str> = nodes.into_iter().map(|node| node.get_ref().as_str()).collect::<Option<_>>()?;
     let units = texts.iter().map(|text| text.trim_start_matches(|c: char| c.is_ascii_digit() || "._ ".contains(c)).to_owned());
-    let sized = |unit: String| Some((quantity(&Form { whole: false, unit: Some(unit.clone()) }.value(1.0).shown())?, unit));
+    let sized = |unit: String| Some((quantity(&Notation { whole: false, unit: Some(unit.clone()) }.value(1.0).shown())?, unit));
     let ((scale, size), unit) = units.filter_map(sized).max_by(|one, other| other.0.1.total_cmp(&one.0.1))?;
-    let in_unit = |text: &&str| quantity(text).filter(|(other, _)| *other == scale).map(|(_, number)| rounded(number / size));
+    let in_unit =
+        |text: &&str| quantity(text).filter(|(other, _)| *other == scale).map(|(_, number)| round_decimal(number / size));
     Some((texts.iter().map(in_unit).collect::<Option<_>>()?, unit))
 }
 
 /// Finds the earlier axis that a bound names, which must be numeric. The error is a message and a hint.
 fn find_bound(word: &str, above: &[Axis]) -> Result<usize, (String, &'static str)> {
-    const ABOVE: &str = "a bound can name an axis listed above it in the same table, by its path or the end of its path";
+    const BOUND_HINT: &str = "a bound can name an axis listed above it in the same table, by its path or the end of its path";
     let paths: Vec<&str> = above.iter().map(|axis| axis.path.as_str()).collect();
     let found = named(word, &paths).map_err(|message| (message, "write more of the path"))?;
-    let place = found.ok_or_else(|| (format!("there is no axis `{word}` above this one"), ABOVE))?;
+    let place = found.ok_or_else(|| (format!("there is no axis `{word}` above this one"), BOUND_HINT))?;
     let in_numbers = match &above[place].levels {
         Domain::Listed(values) => values.iter().all(|value| number(&value.shown()).is_some()),
         Domain::Drawn(..) | Domain::Between(_) => true,

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 /// Names of paths, by their ends; `*` stands for any word, and `{}` for what people call the first of these.
 #[rustfmt::skip]
-const KNOWN: &[(&str, &str)] = &[
+const BUILT_IN_NAMES: &[(&str, &str)] = &[
     ("route.*.when.cost_above", "cost that needs the {}"),
     ("route.*.when.cost_at_most", "highest cost decided by the {}"),
     ("optimistic.window", "time to object"),
@@ -38,31 +38,34 @@ const KNOWN: &[(&str, &str)] = &[
 /// Names of axes in the order of their paths, each of them once. `names` are what the author calls an end of a path, and what people call
 /// the parts of the scenario.
 pub fn called(paths: &[&str], names: &BTreeMap<String, String>) -> Vec<String> {
-    let all: Vec<String> = paths.iter().map(|path| own(path, names).unwrap_or_else(|| in_words(path, paths))).collect();
+    let all: Vec<String> =
+        paths.iter().map(|path| explicit_name(path, names).unwrap_or_else(|| name_from_path(path, paths))).collect();
     let unique = |(path, name): (&&str, &String)| {
         let namesakes: Vec<&str> = paths.iter().zip(&all).filter(|(_, other)| *other == name).map(|(path, _)| *path).collect();
         if namesakes.len() == 1 {
             return name.clone();
         }
-        let apart = apart(path, &namesakes).map(|word| names.get(word).cloned().unwrap_or_else(|| word.replace('_', " ")));
-        apart.map_or_else(|| in_words(path, paths), |word| format!("{name}, {word}"))
+        let apart =
+            distinguishing_word(path, &namesakes).map(|word| names.get(word).cloned().unwrap_or_else(|| word.replace('_', " ")));
+        apart.map_or_else(|| name_from_path(path, paths), |word| format!("{name}, {word}"))
     };
     paths.iter().zip(&all).map(unique).collect()
 }
 
 /// The first word of a path that none of its namesakes has in that place.
-fn apart<'a>(path: &'a str, namesakes: &[&str]) -> Option<&'a str> {
+fn distinguishing_word<'a>(path: &'a str, namesakes: &[&str]) -> Option<&'a str> {
     let others = || namesakes.iter().filter(|other| **other != path);
     let is_unique = |(at, word): &(usize, &str)| others().all(|other| other.split('.').nth(*at) != Some(*word));
     path.split('.').enumerate().find(is_unique).map(|(_, word)| word)
 }
 
-fn own(path: &str, names: &BTreeMap<String, String>) -> Option<String> {
+fn explicit_name(path: &str, names: &BTreeMap<String, String>) -> Option<String> {
     let said = names.iter().find(|(end, _)| ends_in(path, end));
-    said.map(|(_, name)| name.clone()).or_else(|| KNOWN.iter().find_map(|(end, words)| known(path, end, words, names)))
+    said.map(|(_, name)| name.clone())
+        .or_else(|| BUILT_IN_NAMES.iter().find_map(|(end, words)| built_in_name(path, end, words, names)))
 }
 
-fn known(path: &str, end: &str, words: &str, names: &BTreeMap<String, String>) -> Option<String> {
+fn built_in_name(path: &str, end: &str, words: &str, names: &BTreeMap<String, String>) -> Option<String> {
     let (path, end): (Vec<&str>, Vec<&str>) = (path.split('.').collect(), end.split('.').collect());
     let tail = &path[path.len().checked_sub(end.len())?..];
     let fits = tail.iter().zip(&end).all(|(word, wanted)| *wanted == "*" || word == wanted);
@@ -72,7 +75,7 @@ fn known(path: &str, end: &str, words: &str, names: &BTreeMap<String, String>) -
 }
 
 /// The end of a path that no other has.
-fn in_words(path: &str, paths: &[&str]) -> String {
+fn name_from_path(path: &str, paths: &[&str]) -> String {
     short(path, paths).replace(['.', '_'], " ")
 }
 

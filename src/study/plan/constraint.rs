@@ -28,7 +28,7 @@ impl Constraint {
         let signs: [(&str, fn(&f64, &f64) -> bool); 4] = [("<=", f64::le), (">=", f64::ge), ("<", f64::lt), (">", f64::gt)];
         let found = signs.into_iter().find_map(|(sign, relation)| text.split_once(sign).map(|sides| (sides, relation)));
         let ((left, right), relation) = found.ok_or("expected a comparison such as `a.b <= c.d`, found none")?;
-        Ok(Constraint { left: side(left.trim(), paths)?, relation, right: side(right.trim(), paths)? })
+        Ok(Constraint { left: parse_operand(left.trim(), paths)?, relation, right: parse_operand(right.trim(), paths)? })
     }
 
     /// Whether the values of a point meet it; of a part that was taken out nothing is asked, and another value that is no number meets
@@ -46,7 +46,7 @@ impl Constraint {
     }
 }
 
-fn side(word: &str, paths: &[&str]) -> Result<Operand, String> {
+fn parse_operand(word: &str, paths: &[&str]) -> Result<Operand, String> {
     if let Some(axis) = named(word, paths)? {
         return Ok(Operand::Axis(axis));
     }

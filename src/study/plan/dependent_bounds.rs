@@ -8,7 +8,7 @@
 //!
 //! The other axis must come earlier in the same table. The design stays in the unit cube; bounds are then applied row by row.
 
-use super::value::{Form, Value, at, stepped};
+use super::value::{Notation, Value, at, stepped_values};
 use folkmoot_model::scenario::{Document, Node, Problem, Problems, number};
 use toml::de::{DeTable, DeValue};
 
@@ -19,7 +19,7 @@ pub struct Between {
     bounds: [Bound; 2],
     /// Distance between two values; `None` for any number between the bounds.
     step: Option<f64>,
-    form: Form,
+    form: Notation,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -30,7 +30,7 @@ enum Bound {
 }
 
 /// Whether a bound of a range or of a uniform law is a word.
-pub fn refers(table: &DeTable) -> bool {
+pub fn has_named_bound(table: &DeTable) -> bool {
     let is_word = |node: &Node| matches!(node.get_ref(), DeValue::String(_));
     let uniform = table.get("uniform").and_then(|node| node.get_ref().as_array());
     uniform.is_some_and(|bounds| bounds.iter().any(is_word))
@@ -46,7 +46,7 @@ impl Between {
         document: &Document,
         node: &Node,
         table: &DeTable,
-        form: Form,
+        form: Notation,
         find_axis: impl Fn(&str) -> Result<usize, (String, &'static str)>,
     ) -> Result<Between, Problems> {
         let wrong = |node: &Node, message: String| -> Problem { document.problem(Some(node.span()), message) };
@@ -63,14 +63,14 @@ impl Between {
         let read_step = |step: &Node| -> Result<f64, Problems> {
             let hint = "write a plain number, and its unit as in `unit = \"days\"`";
             let refused = || wrong(step, "expected a step above 0".to_owned()).hint(hint).into();
-            plain(step).filter(|step| *step > 0.0).ok_or_else(refused)
+            plain_number(step).filter(|step| *step > 0.0).ok_or_else(refused)
         };
         let step = step.map(read_step).transpose()?;
         let bound = |node: Option<&Node>| -> Result<Bound, Problems> {
             let node = node.ok_or_else(missing)?;
             let DeValue::String(word) = node.get_ref() else {
                 let refused = || wrong(node, "expected a number, or the path of an axis above this one".to_owned());
-                return Ok(Bound::Number(plain(node).ok_or_else(refused)?));
+                return Ok(Bound::Number(plain_number(node).ok_or_else(refused)?));
             };
             find_axis(word).map(Bound::Axis).map_err(|(message, hint)| wrong(node, message).hint(hint).into())
         };
@@ -95,7 +95,7 @@ impl Between {
     pub fn values(&self, above: &[Value]) -> Result<Vec<Value>, String> {
         let Some(step) = self.step else { return Ok(Vec::new()) };
         let [low, high] = self.bounds(above)?;
-        Ok(stepped([low, high.max(low), step], self.form.unit.clone())?.collect())
+        Ok(stepped_values([low, high.max(low), step], self.form.unit.clone())?.collect())
     }
 
     /// The bounds in its own unit.
@@ -113,7 +113,7 @@ impl Between {
     }
 }
 
-fn plain(node: &Node) -> Option<f64> {
+fn plain_number(node: &Node) -> Option<f64> {
     match node.get_ref() {
         DeValue::Integer(digits) => number(digits.as_str()),
         DeValue::Float(digits) => number(digits.as_str()),

@@ -1,7 +1,7 @@
 //! A design: which combinations of values are tried.
 
 use super::axis::{Axis, Domain};
-use super::cube::{self, DIMENSIONS, Sample, Source};
+use super::cube::{self, MAX_SOBOL_DIMENSIONS, Sample, Source};
 use super::value::Value;
 use serde::Deserialize;
 
@@ -45,16 +45,16 @@ pub struct Walks {
 }
 
 /// Most settings that a design may have: every one is held in memory.
-pub const MOST: usize = 100_000;
+pub const MAX_SETTINGS: usize = 100_000;
 
 /// Most axes in `[levers]`, in `[worlds]` or in a table of points.
 pub const MAX_AXES: usize = 1000;
 
 /// Most values that they may have together.
-const MOST_VALUES: usize = 3_000_000;
+const MAX_VALUES: usize = 3_000_000;
 
 /// What is wrong with a design: message and way out.
-pub type Wrong = (String, &'static str);
+pub type DesignError = (String, &'static str);
 
 impl Design {
     /// Whether axes may be laws, and settings may repeat.
@@ -69,21 +69,21 @@ impl Design {
     ///
     /// # Errors
     /// When the axes do not fit the design, or there are too many settings.
-    pub fn settings(&self, axes: &[Axis], seed: u64) -> Result<Vec<Vec<Value>>, Wrong> {
+    pub fn settings(&self, axes: &[Axis], seed: u64) -> Result<Vec<Vec<Value>>, DesignError> {
         if axes.is_empty() {
             return Ok(vec![Vec::new()]);
         }
         let setting = |sample: &Sample| {
             let mut values = Vec::with_capacity(axes.len());
             for (axis, place) in axes.iter().zip(sample) {
-                let value = axis.at(*place, &values).map_err(|wrong| no_room(axis, axes, &values, &wrong))?;
+                let value = axis.at(*place, &values).map_err(|wrong| empty_bounds_error(axis, axes, &values, &wrong))?;
                 values.push(value);
             }
             Ok(values)
         };
         match self {
             Design::Grid => grid(axes),
-            Design::Zip => zip(&axes.iter().map(listed).collect::<Result<Vec<&[Value]>, Wrong>>()?),
+            Design::Zip => zip(&axes.iter().map(listed_values).collect::<Result<Vec<&[Value]>, DesignError>>()?),
             Design::Table(_) => {
                 Err(("a `table` design cannot be combined with other axes".to_owned(), "name the paths in its header"))
             }
@@ -97,46 +97,46 @@ impl Design {
     ///
     /// # Errors
     /// When there are too many, or too many axes.
-    pub fn samples_of(&self, axes: &[Axis], seed: u64) -> Result<Vec<Sample>, Wrong> {
+    pub fn samples_of(&self, axes: &[Axis], seed: u64) -> Result<Vec<Sample>, DesignError> {
         let source = Source { seed, paths: axes.iter().map(|axis| axis.path.as_str()).collect() };
-        let few = |n| few(n, axes);
+        let check_size = |n| check_size(n, axes);
         Ok(match self {
             Design::Grid | Design::Zip | Design::Table(_) => Vec::new(),
-            Design::Random(Samples { samples: n }) => cube::random(few(*n)?, &source),
-            Design::LatinHypercube(Samples { samples: n }) => cube::latin_hypercube(few(*n)?, &source),
-            Design::Sobol(Samples { samples: n }) => cube::sobol(few(even(*n, axes.len())?)?, &source),
+            Design::Random(Samples { samples: n }) => cube::random(check_size(*n)?, &source),
+            Design::LatinHypercube(Samples { samples: n }) => cube::latin_hypercube(check_size(*n)?, &source),
+            Design::Sobol(Samples { samples: n }) => cube::sobol(check_size(check_sobol_size(*n, axes.len())?)?, &source),
             Design::Morris(Walks { walks }) => {
-                cube::morris(few(walks.saturating_mul(axes.len() + 1))? / (axes.len() + 1), &source)
+                cube::morris(check_size(walks.saturating_mul(axes.len() + 1))? / (axes.len() + 1), &source)
             }
             Design::Saltelli(Samples { samples: n }) => {
-                few(n.saturating_mul(axes.len() + 2))?;
-                cube::saltelli(even(*n, 2 * axes.len())?, &source)
+                check_size(n.saturating_mul(axes.len() + 2))?;
+                cube::saltelli(check_sobol_size(*n, 2 * axes.len())?, &source)
             }
         })
     }
 }
 
 /// What to say where the bounds of an axis leave no room.
-fn no_room(axis: &Axis, axes: &[Axis], above: &[Value], wrong: &str) -> Wrong {
+fn empty_bounds_error(axis: &Axis, axes: &[Axis], above: &[Value], wrong: &str) -> DesignError {
     let at: Vec<String> = axes.iter().zip(above).map(|(axis, value)| format!("{} = {}", axis.path, value.text)).collect();
     let message = format!("{wrong} for `{}`, where {}", axis.path, at.join(", "));
     (message, "choose ranges in which the lower bound never exceeds the upper bound")
 }
 
-fn few(n: usize, axes: &[Axis]) -> Result<usize, Wrong> {
+fn check_size(n: usize, axes: &[Axis]) -> Result<usize, DesignError> {
     const HINT: &str = "use fewer values, or split the experiment";
-    if !(1..=MOST).contains(&n) {
-        return Err((format!("expected 1 to {MOST} settings, found {n}"), HINT));
+    if !(1..=MAX_SETTINGS).contains(&n) {
+        return Err((format!("expected 1 to {MAX_SETTINGS} settings, found {n}"), HINT));
     }
-    if n * axes.len() > MOST_VALUES {
-        return Err((format!("expected at most {MOST_VALUES} values, found {n} settings of {} axes", axes.len()), HINT));
+    if n * axes.len() > MAX_VALUES {
+        return Err((format!("expected at most {MAX_VALUES} values, found {n} settings of {} axes", axes.len()), HINT));
     }
     Ok(n)
 }
 
-fn even(n: usize, dimensions: usize) -> Result<usize, Wrong> {
-    if dimensions > DIMENSIONS {
-        let found = format!("expected at most {DIMENSIONS} dimensions, found {dimensions}");
+fn check_sobol_size(n: usize, dimensions: usize) -> Result<usize, DesignError> {
+    if dimensions > MAX_SOBOL_DIMENSIONS {
+        let found = format!("expected at most {MAX_SOBOL_DIMENSIONS} dimensions, found {dimensions}");
         return Err((found, "`latin_hypercube` has no such limit; `morris` shows which axes can be left out"));
     }
     if !n.is_power_of_two() {
@@ -147,10 +147,10 @@ fn even(n: usize, dimensions: usize) -> Result<usize, Wrong> {
 }
 
 /// The values of an axis that has a list.
-fn listed(axis: &Axis) -> Result<&[Value], Wrong> {
+fn listed_values(axis: &Axis) -> Result<&[Value], DesignError> {
     match &axis.levels {
         Domain::Listed(values) => Ok(values),
-        Domain::Drawn(..) => Err(drawn(axis)),
+        Domain::Drawn(..) => Err(needs_sampling_error(axis)),
         Domain::Between(_) => {
             let message = format!("the values of `{}` depend on another axis, but `zip` needs lists", axis.path);
             Err((message, "`grid` combines every value with every other; `table` uses the rows as given"))
@@ -158,26 +158,26 @@ fn listed(axis: &Axis) -> Result<&[Value], Wrong> {
     }
 }
 
-fn drawn(axis: &Axis) -> Wrong {
+fn needs_sampling_error(axis: &Axis) -> DesignError {
     let message = format!("`{}` is drawn from a distribution, but the design does not sample", axis.path);
     (message, "add `design = { latin_hypercube = { samples = 64 } }` to its table, or give a list")
 }
 
-fn grid(axes: &[Axis]) -> Result<Vec<Vec<Value>>, Wrong> {
-    let lengths = axes.iter().filter_map(|axis| listed(axis).ok()).map(<[Value]>::len);
-    few(lengths.fold(1, usize::saturating_mul), axes)?;
+fn grid(axes: &[Axis]) -> Result<Vec<Vec<Value>>, DesignError> {
+    let lengths = axes.iter().filter_map(|axis| listed_values(axis).ok()).map(<[Value]>::len);
+    check_size(lengths.fold(1, usize::saturating_mul), axes)?;
     let mut settings = vec![Vec::new()];
     for axis in axes {
         let mut longer = Vec::new();
         for setting in settings {
             let values = match &axis.levels {
                 Domain::Between(between) => {
-                    let values = between.values(&setting).map_err(|wrong| no_room(axis, axes, &setting, &wrong))?;
-                    Some(values).filter(|values| !values.is_empty()).ok_or_else(|| drawn(axis))?
+                    let values = between.values(&setting).map_err(|wrong| empty_bounds_error(axis, axes, &setting, &wrong))?;
+                    Some(values).filter(|values| !values.is_empty()).ok_or_else(|| needs_sampling_error(axis))?
                 }
-                Domain::Listed(_) | Domain::Drawn(..) => listed(axis)?.to_vec(),
+                Domain::Listed(_) | Domain::Drawn(..) => listed_values(axis)?.to_vec(),
             };
-            few(longer.len() + values.len(), axes)?;
+            check_size(longer.len() + values.len(), axes)?;
             longer.extend(values.iter().map(|value| setting.iter().chain([value]).cloned().collect::<Vec<Value>>()));
         }
         settings = longer;
@@ -185,7 +185,7 @@ fn grid(axes: &[Axis]) -> Result<Vec<Vec<Value>>, Wrong> {
     Ok(settings)
 }
 
-fn zip(values: &[&[Value]]) -> Result<Vec<Vec<Value>>, Wrong> {
+fn zip(values: &[&[Value]]) -> Result<Vec<Vec<Value>>, DesignError> {
     let n = values[0].len();
     if let Some(other) = values.iter().find(|values| values.len() != n) {
         let message = format!("expected axes of equal length, found {n} values and {}", other.len());
@@ -219,7 +219,7 @@ mod tests {
     #[test]
     fn what_does_not_fit_is_refused() {
         let axes = [axis("a", &["1", "2"]), axis("b", &["x", "y", "z"])];
-        let levels = Domain::Drawn(folkmoot_model::scenario::Distribution::Fixed(1.0), crate::plan::value::Form::default());
+        let levels = Domain::Drawn(folkmoot_model::scenario::Distribution::Fixed(1.0), crate::plan::value::Notation::default());
         let drawn = Axis { levels, ..axis("c", &[]) };
         let message = |design: &Design, axes: &[Axis]| design.settings(axes, 1).expect_err("it does not fit").0;
         assert_eq!(message(&Design::Zip, &axes), "expected axes of equal length, found 2 values and 3");

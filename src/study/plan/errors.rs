@@ -2,7 +2,7 @@
 
 use super::axis::Domain;
 use super::file::{Experiment, Instead};
-use super::value::{Form, Value};
+use super::value::{Notation, Value};
 use folkmoot_model::scenario::{Document, MOST_RUNS, Problem, Problems, report};
 
 /// The seed of every point is that of its axis, or one for all.
@@ -16,7 +16,7 @@ pub fn refuse_two_seeds(experiment: &Experiment, instead: Instead) -> Result<(),
 }
 
 /// Refuses more runs than anybody can wait for, or read.
-pub fn refuse_runs(document: &Document, points: usize, replicates: u64) -> Result<(), Problems> {
+pub fn refuse_too_many_runs(document: &Document, points: usize, replicates: u64) -> Result<(), Problems> {
     if replicates <= MOST_RUNS / points.max(1) as u64 {
         return Ok(());
     }
@@ -25,8 +25,8 @@ pub fn refuse_runs(document: &Document, points: usize, replicates: u64) -> Resul
 }
 
 /// Adds the problems of a point, once each, and put where the experiment says what is wrong.
-pub fn tell(problems: &mut Vec<Problem>, found: Problems, experiment: &Experiment, values: &[&Value]) {
-    for problem in found.0.into_iter().map(|problem| experiment.placed(problem)) {
+pub fn add_point_problems(problems: &mut Vec<Problem>, found: Problems, experiment: &Experiment, values: &[&Value]) {
+    for problem in found.0.into_iter().map(|problem| experiment.relocate_problem(problem)) {
         let edited = |path: &str| problem.text.starts_with(&format!("--set {path}="));
         let at = experiment.axes().zip(values).find(|(axis, _)| edited(&axis.path));
         let problem = match at {
@@ -40,7 +40,7 @@ pub fn tell(problems: &mut Vec<Problem>, found: Problems, experiment: &Experimen
                 }
                 let said = experiment.document.problem(Some(span), problem.message.clone());
                 let hint = match axis.levels {
-                    Domain::Drawn(_, Form { whole: false, unit: Some(_) }) if !in_path => {
+                    Domain::Drawn(_, Notation { whole: false, unit: Some(_) }) if !in_path => {
                         Some("add `whole = true` to the distribution: this key takes whole numbers".to_owned())
                     }
                     _ => problem.hint.clone(),

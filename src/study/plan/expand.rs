@@ -2,7 +2,7 @@
 
 use super::constraint::Constraint;
 use super::design;
-use super::errors::{refuse_runs, tell};
+use super::errors::{add_point_problems, refuse_too_many_runs};
 use super::experiment_plan::Plan;
 use super::file::Experiment;
 use super::point::Point;
@@ -24,10 +24,10 @@ struct Combination<'v> {
 }
 
 /// Settings that are read side by side before any of their problems are told.
-const READ_AT_ONCE: usize = 64;
+const POINTS_PER_BATCH: usize = 64;
 
 /// Failing points whose problems are told.
-const TOLD: usize = 5;
+const MAX_REPORTED_PROBLEMS: usize = 5;
 
 impl Plan {
     /// Crosses the settings of levers with the worlds, applies the constraints and loads the scenario of each point.
@@ -37,30 +37,31 @@ impl Plan {
         let levers = settings(document, &experiment.levers, seed_of_design)?;
         let worlds = settings(document, &experiment.worlds, seed_of_design)?;
         let seeds = Seeds::of(experiment, seed_of_design, &levers, &worlds);
-        if levers.len().saturating_mul(worlds.len()) > design::MOST {
-            let found = format!("{} settings of levers in {} worlds are more than {}", levers.len(), worlds.len(), design::MOST);
+        if levers.len().saturating_mul(worlds.len()) > design::MAX_SETTINGS {
+            let found =
+                format!("{} settings of levers in {} worlds are more than {}", levers.len(), worlds.len(), design::MAX_SETTINGS);
             return Err(document.problem(None, found).hint("use fewer values, or split the experiment").into());
         }
-        let constraints = constraints(experiment)?;
+        let constraints = parse_constraints(experiment)?;
         // Whatever else is said of a part that was taken out, the scenario is the same.
         let takes_out = || levers.iter().chain(&worlds).flatten().any(|value| value.shown() == NONE);
         let may_repeat = experiment.levers.design.samples() || experiment.worlds.design.samples() || takes_out();
         let mut places: BTreeMap<String, usize> = BTreeMap::new();
         let mut problems = Vec::new();
         let paths: Vec<&str> = experiment.axes().map(|axis| axis.path.as_str()).collect();
-        let settings: Vec<Combination> = crossed(&paths, &levers, &worlds)
+        let settings: Vec<Combination> = combinations(&paths, &levers, &worlds)
             .filter(|setting| constraints.iter().all(|constraint| constraint.holds(&setting.shown)))
             .collect();
-        refuse_runs(document, settings.len(), self.replicates.most())?;
-        for settings in settings.chunks(READ_AT_ONCE) {
+        refuse_too_many_runs(document, settings.len(), self.replicates.most())?;
+        for settings in settings.chunks(POINTS_PER_BATCH) {
             // Reading takes a millisecond each, and there may be thousands.
-            let one = |setting: &Combination| point(experiment, &setting.values, seeds.at(setting.lever, setting.world));
+            let one = |setting: &Combination| load_point(experiment, &setting.values, seeds.at(setting.lever, setting.world));
             let read: Vec<_> = settings.par_iter().map(one).collect();
             for (setting, read) in settings.iter().zip(read) {
                 let (scenario, id) = match read {
                     Ok(read) => read,
                     Err(found) => {
-                        tell(&mut problems, found, experiment, &setting.values);
+                        add_point_problems(&mut problems, found, experiment, &setting.values);
                         if report::is_full(&problems, Severity::Error) {
                             return Err(Problems(problems));
                         }
@@ -73,31 +74,35 @@ impl Plan {
                 let place = *places.entry(point.id.clone()).or_insert(self.points.len());
                 self.rows.push(place);
                 if place == self.points.len() {
-                    self.points.push(if place == 0 { point } else { without_text(point) });
+                    self.points.push(if place == 0 { point } else { drop_scenario_text(point) });
                 } else if !may_repeat {
                     let before = self.points[place].values.join(", ");
                     let message = format!("{} means the same as {before}", point.values.join(", "));
                     let span = experiment.axes().next().map(|axis| axis.span.clone());
                     problems.push(document.problem(span, message).hint("remove one of the two"));
                 }
-                if problems.len() >= TOLD {
+                if problems.len() >= MAX_REPORTED_PROBLEMS {
                     return Err(Problems(problems));
                 }
             }
         }
         if problems.is_empty() && self.points.is_empty() {
-            problems.push(none_left(experiment, &constraints, &crossed(&paths, &levers, &worlds).collect::<Vec<Combination>>()));
+            problems.push(infeasibility(
+                experiment,
+                &constraints,
+                &combinations(&paths, &levers, &worlds).collect::<Vec<Combination>>(),
+            ));
         }
         if problems.is_empty() && self.n_too_large() == self.points.len() {
             let first = self.points[0].scenario.too_large.iter().map(|problem| Problem::clone(problem));
-            tell(&mut problems, Problems(first.collect()), experiment, &settings[0].values);
+            add_point_problems(&mut problems, Problems(first.collect()), experiment, &settings[0].values);
         }
         if problems.is_empty() { Ok(()) } else { Err(Problems(problems)) }
     }
 }
 
 /// Every setting of the levers in every world.
-fn crossed<'v>(paths: &[&str], levers: &'v [Vec<Value>], worlds: &'v [Vec<Value>]) -> impl Iterator<Item = Combination<'v>> {
+fn combinations<'v>(paths: &[&str], levers: &'v [Vec<Value>], worlds: &'v [Vec<Value>]) -> impl Iterator<Item = Combination<'v>> {
     levers.iter().enumerate().flat_map(move |(lever, chosen)| {
         worlds.iter().enumerate().map(move |(world, there)| {
             let values: Vec<&Value> = chosen.iter().chain(there).collect();
@@ -119,7 +124,7 @@ fn settings(document: &Document, section: &Section, seed: u64) -> Result<Vec<Vec
     })
 }
 
-fn constraints(experiment: &Experiment) -> Result<Vec<Constraint>, Problems> {
+fn parse_constraints(experiment: &Experiment) -> Result<Vec<Constraint>, Problems> {
     let paths: Vec<&str> = experiment.axes().map(|axis| axis.path.as_str()).collect();
     let parse = |text: &toml::Spanned<String>| {
         let hint = || match paths.first() {
@@ -133,7 +138,7 @@ fn constraints(experiment: &Experiment) -> Result<Vec<Constraint>, Problems> {
 }
 
 /// The scenario at a point under the seed of its world, and its id. Its text is let go: thousands of points have to fit into memory.
-fn point(experiment: &Experiment, values: &[&Value], seed: Option<u64>) -> Result<(Scenario, String), Problems> {
+fn load_point(experiment: &Experiment, values: &[&Value], seed: Option<u64>) -> Result<(Scenario, String), Problems> {
     let axes = experiment.axes().map(|axis| axis.path.clone());
     // What is taken out goes last: other axes may speak of its parts.
     let mut edits: Vec<(String, String)> = axes.zip(values.iter().map(|value| value.text.clone())).collect();
@@ -145,7 +150,7 @@ fn point(experiment: &Experiment, values: &[&Value], seed: Option<u64>) -> Resul
 }
 
 /// A point that keeps no text of its scenario beside what it says of its size.
-fn without_text(mut point: Point) -> Point {
+fn drop_scenario_text(mut point: Point) -> Point {
     if let Some(problem) = &mut point.scenario.too_large {
         (problem.text, problem.span) = (String::new(), None);
     }
@@ -153,7 +158,7 @@ fn without_text(mut point: Point) -> Point {
 }
 
 /// The problem of constraints that no point meets, at the one that leaves out the most.
-fn none_left(experiment: &Experiment, constraints: &[Constraint], all: &[Combination]) -> Problem {
+fn infeasibility(experiment: &Experiment, constraints: &[Constraint], all: &[Combination]) -> Problem {
     let n = all.len();
     let left_out = |at: usize| all.iter().filter(|setting| !constraints[at].holds(&setting.shown)).count();
     let worst = (0..constraints.len()).map(|at| (left_out(at), at)).max_by_key(|(count, at)| (*count, Reverse(*at)));

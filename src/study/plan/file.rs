@@ -34,7 +34,7 @@ const SCHEMA: u32 = 1;
 /// The keys of the file, word for word.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Top {
+pub struct TopLevelKeys {
     schema: Spanned<u32>,
     /// The question in the author's words.
     pub question: String,
@@ -78,11 +78,11 @@ pub struct Experiment<'t> {
     /// Name: the file's.
     pub name: String,
     /// What it says at its top, or what stands in for that.
-    pub top: Top,
+    pub top: TopLevelKeys,
     /// The scenario's file.
     pub scenario: PathBuf,
     /// The setting of the levers that the others are compared with.
-    pub baseline: Mention,
+    pub baseline: BaselineEntries,
     /// What designers choose.
     pub levers: Section,
     /// What nobody controls.
@@ -120,7 +120,7 @@ impl<'t> Experiment<'t> {
             return Err(document.problem(None, "expected an experiment, found a scenario").hint(hint).into());
         }
         let node = Spanned::new(0..0, DeValue::Table(document.root.clone()));
-        let mut top = Top::deserialize(ValueDeserializer::from(node)).map_err(|error| document.worded(&error, None))?;
+        let mut top = TopLevelKeys::deserialize(ValueDeserializer::from(node)).map_err(|error| document.worded(&error, None))?;
         if *top.schema.get_ref() != SCHEMA {
             let message = format!("expected schema {SCHEMA}, found {}", top.schema.get_ref());
             return Err(document.problem(Some(top.schema.span()), message).hint("this version reads only that schema").into());
@@ -166,7 +166,7 @@ impl<'t> Experiment<'t> {
     }
 
     /// A problem of the scenario, put where the experiment says what is wrong.
-    pub fn placed(&self, problem: Problem) -> Problem {
+    pub fn relocate_problem(&self, problem: Problem) -> Problem {
         match self.top.report_every.as_ref().filter(|_| problem.text.starts_with(&format!("--set {REPORT_EVERY}="))) {
             Some(every) => Problem { hint: problem.hint, ..self.document.problem(Some(every.span()), problem.message) },
             None => problem,
@@ -190,20 +190,20 @@ impl<'t> Experiment<'t> {
 const REPORT_EVERY: &str = "report_every";
 
 /// The problem of a metric that is not there.
-pub fn no_metric(document: &Document, id: &str, span: Option<Range<usize>>, known: &[&str]) -> Problems {
+pub fn unknown_metric_problem(document: &Document, id: &str, span: Option<Range<usize>>, known: &[&str]) -> Problems {
     let problem = document.problem(span, format!("there is no metric `{id}`"));
     let suggestion = nearest_or_all(id, known).filter(|hint| known.len() > 1 && hint.starts_with("did"));
     problem.hint(suggestion.as_deref().unwrap_or("`folkmoot metrics SCENARIO` lists them")).into()
 }
 
 /// The setting of the levers under a key, as it stands in the file.
-pub type Mention = Vec<(String, Range<usize>, Value)>;
+pub type BaselineEntries = Vec<(String, Range<usize>, Value)>;
 
 /// Reads a table of paths and values.
 ///
 /// # Errors
 /// When it is no table.
-fn read_baseline(document: &Document, node: &Node) -> Result<Mention, Problems> {
+fn read_baseline(document: &Document, node: &Node) -> Result<BaselineEntries, Problems> {
     if node.get_ref().as_table().is_none_or(|table| table.is_empty()) {
         let problem = document.problem(Some(node.span()), "expected a table of levers and their values");
         return Err(problem.hint("for example `baseline = { window = \"72 hours\" }`").into());

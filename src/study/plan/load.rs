@@ -3,7 +3,7 @@
 use super::analysis;
 use super::errors::refuse_two_seeds;
 use super::experiment_plan::Plan;
-use super::file::{self, Experiment, Instead, no_metric};
+use super::file::{self, Experiment, Instead, unknown_metric_problem};
 use super::point::AxisHead;
 use super::replicates::Replicates;
 use super::{Role, called, named, short, stored_inputs};
@@ -28,7 +28,7 @@ impl Plan {
         refuse_two_seeds(&experiment, instead)?;
         let source = experiment.source()?;
         let base = Scenario::load_of_any_size_with_warnings(&experiment.scenario, &experiment.edits(None));
-        let place = |found: Problems| Problems(found.0.into_iter().map(|problem| experiment.placed(problem)).collect());
+        let place = |found: Problems| Problems(found.0.into_iter().map(|problem| experiment.relocate_problem(problem)).collect());
         let (base, warnings) = base.map_err(place)?;
         // A drafting error of the scenario may be one that the axes replace; what concerns reading it holds at every point.
         let warnings = warnings.into_iter().filter(|warning| warning.flaw.is_none());
@@ -38,12 +38,12 @@ impl Plan {
             axes: axis_heads(&experiment, &base)?,
             warnings: experiment.warnings().into_iter().chain(warnings).collect(),
             lists_worlds: !experiment.worlds.design.samples(),
-            copies: stored_inputs::of(&text, &source, &base, &experiment),
+            copies: stored_inputs::portable_copies(&text, &source, &base, &experiment),
             ..Plan::without_points(base, experiment.top.replicates.clone())
         };
         plan.expand_points(&experiment)?;
         plan.choose_columns(&experiment)?;
-        plan.asked = analysis::of(&experiment, &plan.points)?;
+        plan.asked = analysis::requested_analysis(&experiment, &plan.points)?;
         plan.hash = plan.compute_hash();
         Ok(plan)
     }
@@ -63,7 +63,7 @@ impl Plan {
         let known: Vec<&str> = self.columns.iter().map(|column| column.id.as_str()).collect();
         let place = |id: &str, span| {
             let found = known.iter().position(|known| *known == id);
-            found.ok_or_else(|| no_metric(&experiment.document, id, span, &known))
+            found.ok_or_else(|| unknown_metric_problem(&experiment.document, id, span, &known))
         };
         if let Replicates::Until(target) = &self.replicates {
             place(&target.metric, experiment.document.root.get("replicates").map(toml::Spanned::span))?;

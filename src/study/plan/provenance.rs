@@ -47,7 +47,7 @@ impl Provenance {
     pub fn of(path: &Path, seed: u64, rows: &[&[String]]) -> Result<Provenance, Error> {
         let unread = |problems: folkmoot_model::scenario::Problems| {
             let found = problems.0.first().map_or_else(String::new, |problem| problem.message.clone());
-            refusal(path, format!("one with an error: {found}"), "the experiment of the sweep", AGAIN)
+            refusal(path, format!("one with an error: {found}"), "the experiment of the sweep", RERUN_HINT)
         };
         let source = text(path).map_err(unread)?;
         let shown = path.display().to_string();
@@ -65,27 +65,27 @@ impl Provenance {
             (is_levers, _) => {
                 let settings = [settings(levers, seed, path)?, settings(worlds, seed, path)?];
                 let paths: Vec<&str> = experiment.axes().map(|axis| axis.path.as_str()).collect();
-                compare(rows, &settings, &paths, path)?;
+                check_rows(rows, &settings, &paths, path)?;
                 let (section, inputs) = if is_levers { (levers, 0..n_levers) } else { (worlds, n_levers..n_axes) };
                 let samples = section.design.samples_of(&section.axes, seed).unwrap_or_default();
                 let way = if matches!(section.design, Design::Morris(_)) { Way::Walks(samples) } else { Way::Blocks };
-                (way, inputs, groups(&experiment, &settings, is_levers))
+                (way, inputs, group_rows(&experiment, &settings, is_levers))
             }
         };
         Ok(Provenance { way, inputs: inputs.collect(), groups })
     }
 }
 
-const AGAIN: &str = "`folkmoot sweep EXPERIMENT --force` recreates the tables";
+const RERUN_HINT: &str = "`folkmoot sweep EXPERIMENT --force` recreates the tables";
 
 type DesignRows = Vec<Vec<Value>>;
 
 fn settings(section: &Section, seed: u64, path: &Path) -> Result<DesignRows, Error> {
-    section.design.settings(&section.axes, seed).map_err(|(found, _)| refusal(path, found, "the design of the sweep", AGAIN))
+    section.design.settings(&section.axes, seed).map_err(|(found, _)| refusal(path, found, "the design of the sweep", RERUN_HINT))
 }
 
 /// Each setting of the levers meets each world; refuses rows that say otherwise.
-fn compare(rows: &[&[String]], [levers, worlds]: &[DesignRows; 2], paths: &[&str], path: &Path) -> Result<(), Error> {
+fn check_rows(rows: &[&[String]], [levers, worlds]: &[DesignRows; 2], paths: &[&str], path: &Path) -> Result<(), Error> {
     let all = levers.len() * worlds.len();
     if rows.len() != all {
         let found = format!("{} of its {all} rows", rows.len());
@@ -96,14 +96,14 @@ fn compare(rows: &[&[String]], [levers, worlds]: &[DesignRows; 2], paths: &[&str
     for (values, row) in planned.zip(rows) {
         if all_shown(paths, values) != **row {
             let found = "rows that the design does not produce; another version may have written them";
-            return Err(refusal(path, found, "the rows of the design", AGAIN));
+            return Err(refusal(path, found, "the rows of the design", RERUN_HINT));
         }
     }
     Ok(())
 }
 
 /// The rows of the designed table, for each setting of the other.
-fn groups(experiment: &Experiment, [levers, worlds]: &[DesignRows; 2], is_levers: bool) -> Vec<Group> {
+fn group_rows(experiment: &Experiment, [levers, worlds]: &[DesignRows; 2], is_levers: bool) -> Vec<Group> {
     let (others, section) = if is_levers { (worlds, &experiment.worlds) } else { (levers, &experiment.levers) };
     let n = worlds.len();
     let group = |(place, values): (usize, &Vec<Value>)| {

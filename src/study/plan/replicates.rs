@@ -53,14 +53,14 @@ pub enum Look {
 }
 
 /// Runs that all give the same number, from which on more are not worth waiting for.
-const AGREED: usize = 20;
+const MIN_IDENTICAL_RUNS: usize = 20;
 
 /// A share is then known to about 10 points either way.
-const DEFAULT: u64 = 100;
+const DEFAULT_REPLICATES: u64 = 100;
 
 impl Default for Replicates {
     fn default() -> Replicates {
-        Replicates::Fixed(DEFAULT)
+        Replicates::Fixed(DEFAULT_REPLICATES)
     }
 }
 
@@ -77,7 +77,7 @@ impl Replicates {
     pub fn keeps(&self, before: &Replicates) -> bool {
         match (self, before) {
             (Replicates::Fixed(n), before) => *n >= before.most(),
-            (Replicates::Until(now), Replicates::Until(before)) if now.looks_alike(before) => {
+            (Replicates::Until(now), Replicates::Until(before)) if now.has_same_checkpoints(before) => {
                 now.half_width <= before.half_width && now.level >= before.level && now.max >= before.max
             }
             (Replicates::Until(now), before) => now.min >= before.most(),
@@ -87,7 +87,7 @@ impl Replicates {
 
 impl Target {
     /// Whether both look at the same numbers at the same time.
-    fn looks_alike(&self, other: &Target) -> bool {
+    fn has_same_checkpoints(&self, other: &Target) -> bool {
         self.metric == other.metric && (self.min, self.batch) == (other.min, other.batch)
     }
 
@@ -95,7 +95,7 @@ impl Target {
     ///
     /// `values` are the metric's, in order of replicates; `short` says whether the look before found the interval short.
     pub fn look(&self, so_far: u64, values: &[f64], kind: Kind, short: &mut bool) -> Look {
-        let agree = values.len() >= AGREED && values.iter().all(|value| (value - values[0]).abs() <= 0.0);
+        let agree = values.len() >= MIN_IDENTICAL_RUNS && values.iter().all(|value| (value - values[0]).abs() <= 0.0);
         let now = agree || interval(values, kind, self.level).is_some_and(|interval| interval.half_width() <= self.half_width);
         let before = std::mem::replace(short, now);
         match (now && before, so_far < self.max) {
@@ -125,7 +125,7 @@ struct Until {
 }
 
 impl TargetTable {
-    fn meaning<E: Error>(self) -> Result<Replicates, E> {
+    fn validate<E: Error>(self) -> Result<Replicates, E> {
         let level = self.until.level.map_or(0.95, |level| level.0);
         let batch = self.batch.unwrap_or((self.min / 2).max(1));
         if self.min < 2 || self.max < self.min || batch < 1 {
@@ -144,8 +144,8 @@ impl TargetTable {
 
 impl<'de> Deserialize<'de> for Replicates {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Replicates, D::Error> {
-        struct Either;
-        impl<'de> Visitor<'de> for Either {
+        struct ReplicatesVisitor;
+        impl<'de> Visitor<'de> for ReplicatesVisitor {
             type Value = Replicates;
             fn expecting(&self, out: &mut fmt::Formatter) -> fmt::Result {
                 out.write_str("a whole number from 1, or a table with `min`, `max` and `until`")
@@ -155,10 +155,10 @@ impl<'de> Deserialize<'de> for Replicates {
                 n.map(Replicates::Fixed).ok_or_else(|| E::custom("expected a whole number of replicates from 1"))
             }
             fn visit_map<A: MapAccess<'de>>(self, map: A) -> Result<Replicates, A::Error> {
-                TargetTable::deserialize(MapAccessDeserializer::new(map))?.meaning()
+                TargetTable::deserialize(MapAccessDeserializer::new(map))?.validate()
             }
         }
-        deserializer.deserialize_any(Either)
+        deserializer.deserialize_any(ReplicatesVisitor)
     }
 }
 

@@ -18,30 +18,30 @@ pub struct Round {
     to: u64,
     /// The first runs, counted from replicate 0. The others are the same again, so many replicates later.
     turn: Vec<Job>,
-    later: u64,
+    cycle_length: u64,
 }
 
 impl Round {
     /// Replicates `from` to `to`, the last not included, of these points.
     pub fn of(points: Vec<u32>, from: u64, to: u64) -> Round {
         let turn = points.into_iter().map(|point| Job { point, replicate: 0 }).collect();
-        Round { from, to, turn, later: 1 }
+        Round { from, to, turn, cycle_length: 1 }
     }
 
     /// The part of `to` replicates of `points` points that is this one's: they are dealt to the parts one after the other, moved on by
     /// one with each replicate so that a dear point goes to everybody. In a turn through all parts each point comes once.
-    pub fn dealt(points: u64, shard: Shard, to: u64) -> Round {
+    pub fn for_shard(points: u64, shard: Shard, to: u64) -> Round {
         let of_replicate = |replicate: u64| {
             let first = (shard.number + shard.of - replicate) % shard.of;
             let points = (first..points).step_by(shard.of as usize);
             points.map(move |point| Job { point: point as u32, replicate: replicate as u32 })
         };
-        Round { from: 0, to, turn: (0..shard.of).flat_map(of_replicate).collect(), later: shard.of }
+        Round { from: 0, to, turn: (0..shard.of).flat_map(of_replicate).collect(), cycle_length: shard.of }
     }
 
     /// Runs of the round.
     pub fn len(&self) -> u64 {
-        let (turns, rest) = ((self.to - self.from) / self.later, (self.to - self.from) % self.later);
+        let (turns, rest) = ((self.to - self.from) / self.cycle_length, (self.to - self.from) % self.cycle_length);
         turns * self.turn.len() as u64 + self.turn.partition_point(|job| u64::from(job.replicate) < rest) as u64
     }
 
@@ -49,7 +49,7 @@ impl Round {
     pub fn job(&self, idx: u64) -> Job {
         let n = self.turn.len() as u64;
         let Job { point, replicate } = self.turn[(idx % n) as usize];
-        let replicate = self.from + idx / n * self.later + u64::from(replicate);
+        let replicate = self.from + idx / n * self.cycle_length + u64::from(replicate);
         Job { point, replicate: u32::try_from(replicate).expect("replicates are counted in u32") }
     }
 }
@@ -83,7 +83,7 @@ mod tests {
             let whole = all(&Round::of((0..points).collect(), 0, replicates));
             let mut found = Vec::new();
             for number in 0..of {
-                let part = all(&Round::dealt(u64::from(points), Shard { number, of }, replicates));
+                let part = all(&Round::for_shard(u64::from(points), Shard { number, of }, replicates));
                 assert!(part.is_sorted(), "plan order");
                 let own =
                     |(replicate, point): &(u32, u32)| Job { point: *point, replicate: *replicate }.part(of, false) == number;

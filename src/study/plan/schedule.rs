@@ -16,7 +16,7 @@ impl Plan {
         match shard {
             None => n * replicates,
             Some(shard) if self.is_adaptive() => n.saturating_sub(shard.number).div_ceil(shard.of) * replicates,
-            Some(shard) => Round::dealt(n, shard, replicates).len(),
+            Some(shard) => Round::for_shard(n, shard, replicates).len(),
         }
     }
 }
@@ -30,7 +30,7 @@ pub struct Schedule<'p> {
     /// Runs of it that are done.
     done: u64,
     /// Replicates that each point is run so far, or in this round; `None` for one that needs no more, or is another part's.
-    goals: Vec<Option<u64>>,
+    replicate_goals: Vec<Option<u64>>,
     /// Values of the target, point by point.
     values: Vec<Vec<f64>>,
     /// Whether the interval was short at the last look.
@@ -55,7 +55,7 @@ impl<'p> Schedule<'p> {
         // With a target, whole points are dealt out.
         let is_ours = |point: &u32| shard.is_none_or(|shard| u64::from(*point) % shard.of == shard.number);
         let round = match shard {
-            Some(shard) if target.is_none() => Round::dealt(n as u64, shard, first),
+            Some(shard) if target.is_none() => Round::for_shard(n as u64, shard, first),
             _ => Round::of((0..n as u32).filter(is_ours).collect(), 0, first),
         };
         Schedule {
@@ -63,7 +63,7 @@ impl<'p> Schedule<'p> {
             target,
             round,
             done: 0,
-            goals: (0..n as u32).map(|point| is_ours(&point).then_some(first)).collect(),
+            replicate_goals: (0..n as u32).map(|point| is_ours(&point).then_some(first)).collect(),
             values: vec![Vec::new(); n],
             short: vec![false; n],
             not_reached: 0,
@@ -87,7 +87,7 @@ impl<'p> Schedule<'p> {
     }
 
     /// Whether this round is done.
-    fn is_over(&self) -> bool {
+    fn is_round_done(&self) -> bool {
         self.done == self.round.len()
     }
 
@@ -120,7 +120,7 @@ impl<'p> Schedule<'p> {
 
     /// Whether this row is the one that has its turn; if so it is taken note of.
     pub fn accept(&mut self, run: &Run) -> bool {
-        let has_more = !self.is_over() || self.next_round();
+        let has_more = !self.is_round_done() || self.next_round();
         let is_due = |job: Job| job.point as usize == run.point && u64::from(job.replicate) == run.replicate;
         let accepted = has_more && is_due(self.round.job(self.done));
         if accepted {
@@ -131,12 +131,12 @@ impl<'p> Schedule<'p> {
 
     /// Lays out the next round once this one is done; `false` if there is none.
     pub fn next_round(&mut self) -> bool {
-        assert!(self.is_over(), "a round is looked at when it is done");
+        assert!(self.is_round_done(), "a round is looked at when it is done");
         let (Replicates::Until(target), Some((_, kind))) = (&self.plan.replicates, self.target) else { return false };
         let (mut points, mut stretch) = (Vec::new(), None);
-        for point in 0..self.goals.len() {
-            let Some(so_far) = self.goals[point] else { continue };
-            self.goals[point] = match target.look(so_far, &self.values[point], kind, &mut self.short[point]) {
+        for point in 0..self.replicate_goals.len() {
+            let Some(so_far) = self.replicate_goals[point] else { continue };
+            self.replicate_goals[point] = match target.look(so_far, &self.values[point], kind, &mut self.short[point]) {
                 Look::More(goal) => {
                     stretch = Some((so_far, goal));
                     points.push(point as u32);

@@ -32,7 +32,7 @@ impl Section {
 }
 
 /// Keys that no axis may have.
-const NO_AXES: [(&str, &str); 2] =
+const RESERVED_KEYS: [(&str, &str); 2] =
     [("schema", "it identifies the file format"), ("replicates", "set `replicates` at the top of the experiment")];
 
 /// Reads the table `name`; a design table is looked for in `folder`.
@@ -52,7 +52,7 @@ pub fn read_section(document: &mut Document, name: &str, folder: &Path) -> Resul
             }
             continue;
         }
-        axes(document, (key.get_ref(), key.span()), value, &mut section.axes, &mut problems);
+        collect_axes(document, (key.get_ref(), key.span()), value, &mut section.axes, &mut problems);
     }
     if let (Design::Table(file), true) = (&section.design, problems.is_empty()) {
         if let Some(axis) = section.axes.first() {
@@ -62,7 +62,7 @@ pub fn read_section(document: &mut Document, name: &str, folder: &Path) -> Resul
         read_table(&folder.join(file), document, &mut section)?;
     }
     for axis in &section.axes {
-        if let Some((key, why)) = NO_AXES.iter().find(|(key, _)| *key == axis.path) {
+        if let Some((key, why)) = RESERVED_KEYS.iter().find(|(key, _)| *key == axis.path) {
             report::add(&mut problems, document.problem(Some(axis.span.clone()), format!("`{key}` cannot be varied")).hint(*why));
         }
     }
@@ -86,7 +86,7 @@ fn read_table(path: &Path, document: &mut Document, section: &mut Section) -> Re
         let problem = document.problem(section.span.clone(), format!("expected a table, found nothing at `{shown}`"));
         return Err(problem.hint("the path is relative to the experiment's folder").into());
     }
-    let PointTable { text, paths, rows, warnings } = PointTable::read(path, design::MOST, MAX_AXES)?;
+    let PointTable { text, paths, rows, warnings } = PointTable::read(path, design::MAX_SETTINGS, MAX_AXES)?;
     let offset = document.add_file(&shown, text);
     let shifted = |span: Range<usize>| offset + span.start..offset + span.end;
     let values = |row: Vec<_>| row.into_iter().map(|(text, span)| Value { text, span: Some(shifted(span)) }).collect();
@@ -97,14 +97,14 @@ fn read_table(path: &Path, document: &mut Document, section: &mut Section) -> Re
 }
 
 /// A key holds an axis, or, without quotes around its dots, tables on the way to one.
-fn axes(document: &Document, at: (&str, Range<usize>), node: &Node, found: &mut Vec<Axis>, problems: &mut Vec<Problem>) {
+fn collect_axes(document: &Document, at: (&str, Range<usize>), node: &Node, found: &mut Vec<Axis>, problems: &mut Vec<Problem>) {
     let (path, span) = at;
     if report::is_full(problems, Severity::Error) || found.len() > MAX_AXES {
         return;
     }
-    if node.get_ref().as_table().is_some_and(leads_on) {
+    if node.get_ref().as_table().is_some_and(is_path_segment) {
         for (key, node) in entries(node) {
-            axes(document, (&format!("{path}.{}", key.get_ref()), key.span()), node, found, problems);
+            collect_axes(document, (&format!("{path}.{}", key.get_ref()), key.span()), node, found, problems);
         }
         return;
     }
@@ -119,7 +119,7 @@ fn axes(document: &Document, at: (&str, Range<usize>), node: &Node, found: &mut 
 }
 
 /// Whether a table is part of a path: no axis holds a list or another table but a law its numbers.
-fn leads_on(table: &DeTable) -> bool {
+fn is_path_segment(table: &DeTable) -> bool {
     let is_law = |key: &str| ["uniform", "normal", "lognormal", "exponential", "pareto", "from", "to", "step"].contains(&key);
     let nested = |value: &Node| matches!(value.get_ref(), DeValue::Array(_) | DeValue::Table(_));
     !table.is_empty() && table.iter().all(|(key, value)| !is_law(key.get_ref()) && nested(value))

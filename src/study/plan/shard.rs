@@ -10,7 +10,7 @@ pub struct Shard {
 }
 
 /// Most parts: one folder each.
-pub const MOST: u64 = 1000;
+pub const MAX_SHARDS: u64 = 1000;
 
 impl Shard {
     /// Reads `2/8`.
@@ -20,8 +20,8 @@ impl Shard {
     pub fn parse(text: &str) -> Result<Shard, String> {
         let numbers = text.split_once('/').and_then(|(number, of)| Some((number.parse().ok()?, of.parse().ok()?)));
         let (number, of) = numbers.ok_or("expected I/N such as `0/8`, or `env/8`")?;
-        if !(1..=MOST).contains(&of) {
-            return Err(format!("expected 1 to {MOST} shards, found {of}"));
+        if !(1..=MAX_SHARDS).contains(&of) {
+            return Err(format!("expected 1 to {MAX_SHARDS} shards, found {of}"));
         }
         if number >= of {
             return Err(format!("expected `0/{of}` to `{}/{of}`, as shards count from 0", of - 1));

@@ -13,27 +13,27 @@ pub const EXPERIMENT: &str = "experiment.toml";
 pub const SCENARIO: &str = "scenario.toml";
 
 /// Experiment and scenario, with what they take from other files and from the command line written out.
-pub fn of(text: &str, source: &str, base: &Scenario, experiment: &Experiment) -> [String; 2] {
+pub fn portable_copies(text: &str, source: &str, base: &Scenario, experiment: &Experiment) -> [String; 2] {
     let mut document = text.parse::<DocumentMut>().expect("it was read before");
-    replace(&mut document, "scenario", SCENARIO.into());
+    replace_keeping_comments(&mut document, "scenario", SCENARIO.into());
     // Where it is varied, the scenario's own says how the design is drawn.
     let varied = experiment.axes().any(|axis| axis.path == "seed");
     if let Some(seed) = seed_as_toml(base.seed).parse::<Value>().ok().filter(|_| !varied) {
-        replace(&mut document, "seed", seed);
+        replace_keeping_comments(&mut document, "seed", seed);
     }
     if let Replicates::Fixed(n) = experiment.top.replicates {
-        replace(&mut document, "replicates", i64::try_from(n).unwrap_or(i64::MAX).into());
+        replace_keeping_comments(&mut document, "replicates", i64::try_from(n).unwrap_or(i64::MAX).into());
     }
     for (name, section) in [("levers", &experiment.levers), ("worlds", &experiment.worlds)] {
         if matches!(section.design, Design::Table(_)) {
-            document.insert(name, listed(section));
+            document.insert(name, zipped_axes_table(section));
         }
     }
     [document.to_string(), portable(source, &base.resolved)]
 }
 
 /// Puts a value in the place of another and keeps the comments around it.
-fn replace(document: &mut DocumentMut, key: &str, mut new: Value) {
+fn replace_keeping_comments(document: &mut DocumentMut, key: &str, mut new: Value) {
     if let Some(old) = document.get(key).and_then(Item::as_value) {
         *new.decor_mut() = old.decor().clone();
     }
@@ -41,7 +41,7 @@ fn replace(document: &mut DocumentMut, key: &str, mut new: Value) {
 }
 
 /// The rows of a table as axes that are zipped.
-fn listed(section: &Section) -> Item {
+fn zipped_axes_table(section: &Section) -> Item {
     let mut table = toml_edit::Table::new();
     table.insert("design", value("zip"));
     for (idx, axis) in section.axes.iter().enumerate() {

@@ -60,7 +60,7 @@ pub(super) fn value(document: &Document, node: &Node) -> Result<Value, Problems>
 /// How numbers are written.
 #[derive(Clone, Debug, Default, PartialEq, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Form {
+pub struct Notation {
     /// Whether they are rounded to whole numbers.
     #[serde(default)]
     pub whole: bool,
@@ -68,7 +68,7 @@ pub struct Form {
     pub unit: Option<String>,
 }
 
-impl Form {
+impl Notation {
     /// Returns the value at a place between 0 and 1 of a uniform distribution. All whole numbers within the bounds are equally likely.
     pub(super) fn uniform(&self, [low, high]: [f64; 2], place: f64) -> Value {
         let (first, last) = ((low - 1e-9).ceil(), (high + 1e-9).floor());
@@ -93,22 +93,22 @@ impl Form {
 }
 
 /// Rounds to twelve decimal places, so that sums such as 0.1 + 0.2 read as a person wrote them.
-pub(super) fn rounded(number: f64) -> f64 {
+pub(super) fn round_decimal(number: f64) -> f64 {
     format!("{number:.12}").parse().unwrap_or(number)
 }
 
 /// Most values that a range may have.
-const MOST: f64 = 10_000.0;
+const MAX_RANGE_STEPS: f64 = 10_000.0;
 
 /// The values from low to high in steps.
 ///
 /// # Errors
 /// In words, when there are none, or too many.
-pub(super) fn stepped([low, high, step]: [f64; 3], unit: Option<String>) -> Result<impl Iterator<Item = Value>, String> {
+pub(super) fn stepped_values([low, high, step]: [f64; 3], unit: Option<String>) -> Result<impl Iterator<Item = Value>, String> {
     let steps = (high - low) / step;
-    if !(-1e-9..MOST).contains(&steps) {
-        return Err(format!("expected up to {MOST} steps from low to high, found {steps:.1}"));
+    if !(-1e-9..MAX_RANGE_STEPS).contains(&steps) {
+        return Err(format!("expected up to {MAX_RANGE_STEPS} steps from low to high, found {steps:.1}"));
     }
-    let form = Form { whole: false, unit };
-    Ok((0..=(steps + 1e-9) as u32).map(move |n| form.value(rounded(low + f64::from(n) * step))))
+    let form = Notation { whole: false, unit };
+    Ok((0..=(steps + 1e-9) as u32).map(move |n| form.value(round_decimal(low + f64::from(n) * step))))
 }

@@ -14,7 +14,7 @@ use crate::runs::sha256;
 use std::collections::BTreeMap;
 
 /// Hexadecimal digits of a seed: whole numbers of 52 bits are the same in every program that reads tables.
-const DIGITS: usize = 13;
+const SEED_HEX_DIGITS: usize = 13;
 
 /// Seeds of the points of an experiment, by setting of levers or by world; none where all points share the scenario's.
 pub struct Seeds {
@@ -27,7 +27,7 @@ impl Seeds {
     pub fn of(experiment: &Experiment, root: u64, levers: &[Vec<Value>], worlds: &[Vec<Value>]) -> Seeds {
         let is_varied = experiment.axes().any(|axis| axis.path == "seed");
         let own = |section: &Section, rows: &[Vec<Value>], has_own: bool| {
-            if has_own && !is_varied { seeds(section, root, rows) } else { Vec::new() }
+            if has_own && !is_varied { row_seeds(section, root, rows) } else { Vec::new() }
         };
         let has_worlds = !experiment.worlds.axes.is_empty();
         Seeds {
@@ -43,7 +43,7 @@ impl Seeds {
 }
 
 /// One seed per row: that of the first row of its walk or block.
-fn seeds(section: &Section, root: u64, rows: &[Vec<Value>]) -> Vec<u64> {
+fn row_seeds(section: &Section, root: u64, rows: &[Vec<Value>]) -> Vec<u64> {
     let together = match section.design {
         Design::Morris(_) => section.axes.len() + 1,
         Design::Saltelli(_) => section.axes.len() + 2,
@@ -56,7 +56,7 @@ fn seeds(section: &Section, root: u64, rows: &[Vec<Value>]) -> Vec<u64> {
         // The same values drawn again are another organisation of that kind.
         let time = met.entry(values.clone()).or_insert(0);
         *time += 1;
-        let digits = &sha256(format!("{root}\n{values}{time}").as_bytes())[..DIGITS];
+        let digits = &sha256(format!("{root}\n{values}{time}").as_bytes())[..SEED_HEX_DIGITS];
         u64::from_str_radix(digits, 16).expect("a hash is hexadecimal")
     };
     let of_block = rows.chunks(together).map(seed).collect::<Vec<u64>>();

@@ -20,7 +20,7 @@ use std::borrow::Cow;
 use std::collections::BTreeSet;
 
 /// Draws of a setting that must be left for each one that its regression uses up.
-const LEFT: usize = 2;
+const MIN_SPARE_DRAWS_PER_SLOPE: usize = 2;
 
 /// A draw of the other levers: a point with it, and what came out.
 struct Draw {
@@ -33,7 +33,7 @@ pub struct Adjustment<'v> {
     /// One per row.
     pub values: Cow<'v, [Option<f64>]>,
     /// How far the mean of all draws may lie from where the levers have theirs, as a covariance of the other levers.
-    strays: Vec<Vec<f64>>,
+    covariance: Vec<Vec<f64>>,
     /// By setting, what each of the other levers does there per unit; empty where nothing was taken out.
     slopes: Vec<Vec<f64>>,
     /// Degrees of freedom of the covariance.
@@ -42,9 +42,9 @@ pub struct Adjustment<'v> {
 
 /// The values of a metric, one per row, with the linear effect of the other levers taken out; the values themselves where levers were
 /// not drawn, and where a setting has too few draws to tell.
-pub fn held<'v>(tables: &Tables, settings: &Settings, values: &'v [Option<f64>]) -> Adjustment<'v> {
+pub fn adjust_for_other_levers<'v>(tables: &Tables, settings: &Settings, values: &'v [Option<f64>]) -> Adjustment<'v> {
     let as_they_are =
-        || Adjustment { values: Cow::Borrowed(values), strays: Vec::new(), slopes: Vec::new(), freedom: f64::INFINITY };
+        || Adjustment { values: Cow::Borrowed(values), covariance: Vec::new(), slopes: Vec::new(), freedom: f64::INFINITY };
     if settings.over != Over::Draws || !settings.along.is_empty() {
         return as_they_are();
     }
@@ -55,15 +55,15 @@ pub fn held<'v>(tables: &Tables, settings: &Settings, values: &'v [Option<f64>])
     };
     let draws: Vec<Vec<Draw>> = (0..settings.len()).map(of).collect();
     let n = draws.iter().map(Vec::len).sum::<usize>();
-    let inputs = inputs(tables, settings, &draws);
+    let inputs = centred_covariates(tables, settings, &draws);
     let (mut held, mut slopes, mut from) = (values.to_vec(), Vec::new(), 0);
     for (setting, own) in draws.iter().enumerate() {
-        if own.len() < 2 || own.len() - 1 < (LEFT + 1) * inputs.len() {
+        if own.len() < 2 || own.len() - 1 < (MIN_SPARE_DRAWS_PER_SLOPE + 1) * inputs.len() {
             return as_they_are();
         }
         let at: Vec<&[f64]> = inputs.iter().map(|input| &input[from..from + own.len()]).collect();
         from += own.len();
-        let (effects, wider) = effects(own, &at);
+        let (effects, wider) = fit_slopes(own, &at);
         let shifts = (0..own.len()).map(|draw| effects.iter().zip(&at).map(|(effect, at)| effect * at[draw]).sum::<f64>());
         let shifts: Vec<f64> = shifts.collect();
         let mean = own.iter().zip(&shifts).map(|(draw, shift)| draw.value - shift).sum::<f64>() / own.len() as f64;
@@ -78,14 +78,14 @@ pub fn held<'v>(tables: &Tables, settings: &Settings, values: &'v [Option<f64>])
     }
     let freedom = n as f64 - 1.0;
     let product = |a: &[f64], b: &[f64]| a.iter().zip(b).map(|(a, b)| a * b).sum::<f64>() / freedom / n as f64;
-    let strays = inputs.iter().map(|a| inputs.iter().map(|b| product(a, b)).collect()).collect();
-    Adjustment { values: Cow::Owned(held), strays, slopes, freedom }
+    let covariance = inputs.iter().map(|a| inputs.iter().map(|b| product(a, b)).collect()).collect();
+    Adjustment { values: Cow::Owned(held), covariance, slopes, freedom }
 }
 
 impl Adjustment<'_> {
     /// How far the mean of a setting strays because the other levers were drawn where they are; `None` where nothing was taken out.
     pub fn error(&self, setting: usize) -> Option<Error> {
-        self.slopes.get(setting).map(|slopes| self.along(slopes))
+        self.slopes.get(setting).map(|slopes| self.standard_error(slopes))
     }
 
     /// The second setting less the first, the other levers held. Where they do more in one than in the other, the difference hangs on
@@ -96,19 +96,19 @@ impl Adjustment<'_> {
         let found = settings.compare(&Column(tables, &self.values), [a, b], yes_no)?;
         let (Some(one), Some(other)) = (self.slopes.get(a), self.slopes.get(b)) else { return Some(found) };
         let apart: Vec<f64> = one.iter().zip(other).map(|(one, other)| other - one).collect();
-        Some(found.with(self.along(&apart), LEVEL))
+        Some(found.with(self.standard_error(&apart), LEVEL))
     }
 
     /// The error of a sum of the means of the other levers, each of which counts so much.
-    fn along(&self, slopes: &[f64]) -> Error {
-        let row = |strays: &Vec<f64>| strays.iter().zip(slopes).map(|(stray, slope)| stray * slope).sum::<f64>();
-        let variance: f64 = self.strays.iter().map(row).zip(slopes).map(|(row, slope)| row * slope).sum();
+    fn standard_error(&self, slopes: &[f64]) -> Error {
+        let row = |covariance: &Vec<f64>| covariance.iter().zip(slopes).map(|(stray, slope)| stray * slope).sum::<f64>();
+        let variance: f64 = self.covariance.iter().map(row).zip(slopes).map(|(row, slope)| row * slope).sum();
         Error { size: math::sqrt(variance.max(0.0)), freedom: self.freedom }
     }
 }
 
 /// What the other levers are at all draws, less their mean: numbers as they are, of words all but the first as columns of 0 and 1.
-fn inputs(tables: &Tables, settings: &Settings, draws: &[Vec<Draw>]) -> Vec<Vec<f64>> {
+fn centred_covariates(tables: &Tables, settings: &Settings, draws: &[Vec<Draw>]) -> Vec<Vec<f64>> {
     let mut inputs = Vec::new();
     for axis in (0..tables.axes.len()).filter(|axis| tables.axes[*axis].role == Role::Lever && !settings.by.contains(axis)) {
         let cells = || draws.iter().flatten().map(|draw| tables.points[draw.point].cells[axis].as_str());
@@ -128,13 +128,13 @@ fn inputs(tables: &Tables, settings: &Settings, draws: &[Vec<Draw>]) -> Vec<Vec<
 }
 
 /// What each of the other levers does to the draws of a setting per unit, and how much wider what is left has to be.
-fn effects(draws: &[Draw], inputs: &[&[f64]]) -> (Vec<f64>, f64) {
+fn fit_slopes(draws: &[Draw], inputs: &[&[f64]]) -> (Vec<f64>, f64) {
     let outcome: Vec<f64> = draws.iter().map(|draw| draw.value).collect();
     let all: Vec<&[f64]> = inputs.iter().copied().chain([outcome.as_slice()]).collect();
     let mut matrix = correlations(&all, &vec![1.0; draws.len()]);
     let taken: Vec<bool> = (0..inputs.len()).map(|input| take_out(&mut matrix, input)).collect();
     let slope = |(input, at): (usize, &&[f64])| {
-        if taken[input] { matrix[input][inputs.len()] * spread(&outcome) / spread(at) } else { 0.0 }
+        if taken[input] { matrix[input][inputs.len()] * centred_norm(&outcome) / centred_norm(at) } else { 0.0 }
     };
     let slopes = inputs.iter().enumerate().map(slope).collect();
     let (free, used) = (draws.len() as f64 - 1.0, taken.iter().filter(|taken| **taken).count() as f64);
@@ -143,7 +143,7 @@ fn effects(draws: &[Draw], inputs: &[&[f64]]) -> (Vec<f64>, f64) {
 }
 
 /// The length of a column less its mean.
-fn spread(column: &[f64]) -> f64 {
+fn centred_norm(column: &[f64]) -> f64 {
     let mean = column.iter().sum::<f64>() / column.len() as f64;
     math::sqrt(column.iter().map(|value| (value - mean) * (value - mean)).sum())
 }

@@ -35,7 +35,7 @@ impl Axis {
     pub fn of(path: &str, [short, name]: [String; 2], role: Role, cells: &[&str]) -> Axis {
         let mut seen = BTreeSet::new();
         let mut distinct: Vec<&str> = cells.iter().copied().filter(|cell| seen.insert(*cell)).collect();
-        let levels = numbers(cells).unwrap_or_else(|| {
+        let levels = numeric_levels(cells).unwrap_or_else(|| {
             let which = |cell: &&str| distinct.iter().position(|known| known == cell).unwrap_or(0);
             Levels::Words(distinct.iter().map(|cell| (*cell).to_owned()).collect(), cells.iter().map(which).collect())
         });
@@ -66,7 +66,7 @@ impl Axis {
 }
 
 /// All cells as numbers of one scale. A plain number beside shares is a share.
-fn numbers(cells: &[&str]) -> Option<Levels> {
+fn numeric_levels(cells: &[&str]) -> Option<Levels> {
     let read: Vec<(Scale, f64)> = cells.iter().map(|cell| quantity(cell)).collect::<Option<_>>()?;
     let scale = if read.iter().any(|(scale, _)| *scale == Scale::Share) { Scale::Share } else { read.first()?.0 };
     let fits = read.iter().all(|(own, _)| *own == scale || (*own, scale) == (Scale::Plain, Scale::Share));

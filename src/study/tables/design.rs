@@ -1,7 +1,7 @@
 //! The rows of a design in which several rows share a point.
 
 use super::Tables;
-use super::read::{Cells, no_column};
+use super::read::{CsvTable, missing_column_error};
 use crate::error::{Error, refusal};
 use std::collections::BTreeMap;
 
@@ -15,11 +15,11 @@ impl Tables {
         if !path.is_file() {
             return Ok((0..self.points.len()).collect());
         }
-        let table = Cells::open(&path)?;
-        let Some(place) = table.place("point") else { return Err(no_column(&path, "point", &table.header)) };
+        let table = CsvTable::open(&path)?;
+        let Some(place) = table.place("point") else { return Err(missing_column_error(&path, "point", &table.header)) };
         let numbers: BTreeMap<&str, usize> = self.points.iter().zip(0..).map(|(point, at)| (point.id.as_str(), at)).collect();
         let mut rows = Vec::new();
-        table.each(|_, row| {
+        table.for_each_row(|_, row| {
             let at = numbers.get(&row[place]).ok_or_else(|| {
                 let hint = "both tables must come from the same sweep";
                 refusal(&path, format!("the point `{}`", &row[place]), "points of `points.csv`", hint)

@@ -42,7 +42,7 @@ impl About {
         let experiment = swept.unwrap_or(scenario);
         names.extend(self::names(&experiment));
         let word = |key: &str| experiment.get(key).and_then(toml::Value::as_str).unwrap_or_default().to_owned();
-        let lists = |key: &str| experiment.get(key).and_then(toml::Value::as_table).is_some_and(|axes| !draws(axes));
+        let lists = |key: &str| experiment.get(key).and_then(toml::Value::as_table).is_some_and(|axes| !is_sampled(axes));
         let ids = experiment.get("metrics").and_then(toml::Value::as_array);
         let reported = ids.into_iter().flatten().filter_map(toml::Value::as_str).map(str::to_owned).collect();
         let stem = folder.canonicalize().ok().and_then(|path| Some(path.file_name()?.to_string_lossy().into_owned()));
@@ -51,7 +51,7 @@ impl About {
             question: word("question"),
             seed: manifest.map(|manifest| manifest.seed),
             reported,
-            baseline: experiment.get("baseline").and_then(toml::Value::as_table).map(setting).unwrap_or_default(),
+            baseline: experiment.get("baseline").and_then(toml::Value::as_table).map(baseline_values).unwrap_or_default(),
             names,
             lists_worlds: lists("worlds"),
             lists_levers: lists("levers"),
@@ -67,13 +67,13 @@ fn names(document: &toml::Table) -> BTreeMap<String, String> {
 }
 
 /// Whether a table of axes names a design that draws them.
-fn draws(axes: &toml::Table) -> bool {
+fn is_sampled(axes: &toml::Table) -> bool {
     let design = axes.get("design").cloned();
     design.and_then(|design| design.try_into::<Design>().ok()).is_some_and(|design| design.samples())
 }
 
 /// Paths and their values, a text without its quotes.
-fn setting(table: &toml::Table) -> Vec<(String, String)> {
+fn baseline_values(table: &toml::Table) -> Vec<(String, String)> {
     let shown = |value: &toml::Value| value.as_str().map_or_else(|| value.to_string(), str::to_owned);
     table.iter().map(|(path, value)| (path.clone(), shown(value))).collect()
 }

@@ -1,6 +1,6 @@
 //! One metric across settings: each result, its difference from the baseline, and which may be best.
 
-use super::adjustment::held;
+use super::adjustment::adjust_for_other_levers;
 use super::{Column, Measure, Over, Settings, Tables};
 use crate::folder::LEVEL;
 use folkmoot_base::stats::{Interval, Kind, Paired, Sight, Summary, holm, of_means, quantile_interval, sights};
@@ -61,7 +61,7 @@ pub struct Answer {
 
 /// Answers for one metric; `values` has one per row of the tables.
 pub fn answer(tables: &Tables, settings: &Settings, metric: usize, values: &[Option<f64>], question: Question) -> Answer {
-    let held = held(tables, settings, values);
+    let held = adjust_for_other_levers(tables, settings, values);
     let (measure, raw, column) = (&tables.metrics[metric], Column(tables, values), Column(tables, &held.values));
     let kind = measure.kind(values.iter().flatten().copied());
     let yes_no = kind == Kind::YesNo;
@@ -82,23 +82,23 @@ pub fn answer(tables: &Tables, settings: &Settings, metric: usize, values: &[Opt
     let compare = |a: usize, b: usize| held.compare(tables, settings, [a, b], yes_no);
     let more = measure.better.more();
     let sights = sights(&summaries, more, LEVEL, compare);
-    let zone = zone(measure, summaries[question.baseline], question.zone);
-    let near = more.zip(zone).map_or_else(Vec::new, |(more, zone)| near(&sights, more, zone));
+    let zone = indifference_zone(measure, summaries[question.baseline], question.zone);
+    let near = more.zip(zone).map_or_else(Vec::new, |(more, zone)| within_zone_of_best(&sights, more, zone));
     let has_worlds = matches!(settings.over, Over::Listed | Over::Worlds);
     Answer {
         metric,
-        runs: (0..settings.len()).map(|setting| runs(tables, settings, setting, values)).collect(),
+        runs: (0..settings.len()).map(|setting| run_counts(tables, settings, setting, values)).collect(),
         medians,
-        contrasts: contrasts(settings.len(), question.baseline, compare),
+        contrasts: baseline_contrasts(settings.len(), question.baseline, compare),
         near,
-        worlds: more.filter(|_| has_worlds).map_or_else(Vec::new, |more| worst(settings, &column, more)),
+        worlds: more.filter(|_| has_worlds).map_or_else(Vec::new, |more| worst_cases(settings, &column, more)),
         sights,
         zone,
     }
 }
 
 /// Whether each setting is surely no further behind the best than the zone, and the best no further behind any other.
-fn near(sights: &[Sight], more: bool, zone: f64) -> Vec<bool> {
+fn within_zone_of_best(sights: &[Sight], more: bool, zone: f64) -> Vec<bool> {
     // How far a setting may be behind the best, and the best behind it.
     let gaps = |sight: &Sight| sight.from_best.map(|best| if more { (best.high, -best.low) } else { (-best.low, best.high) });
     let known = || sights.iter().filter(|sight| !sight.best && sight.summary.is_some());
@@ -108,7 +108,7 @@ fn near(sights: &[Sight], more: bool, zone: f64) -> Vec<bool> {
 }
 
 /// The worst case and the largest regret of each setting, over worlds.
-fn worst(settings: &Settings, column: &Column, more: bool) -> Vec<Option<Worst>> {
+fn worst_cases(settings: &Settings, column: &Column, more: bool) -> Vec<Option<Worst>> {
     let sign = if more { 1.0 } else { -1.0 };
     let scores = |setting: usize| -> Vec<(u64, f64)> {
         settings.by_world(column, setting).into_iter().map(|(world, mean)| (world, sign * mean)).collect()
@@ -127,19 +127,19 @@ fn worst(settings: &Settings, column: &Column, more: bool) -> Vec<Option<Worst>>
     all.iter().map(of).collect()
 }
 
-fn runs(tables: &Tables, settings: &Settings, setting: usize, values: &[Option<f64>]) -> [usize; 2] {
+fn run_counts(tables: &Tables, settings: &Settings, setting: usize, values: &[Option<f64>]) -> [usize; 2] {
     let rows = || settings.points(setting).flat_map(|(_, point)| &tables.of_point[point]);
     [rows().filter(|(_, row)| values[*row].is_some()).count(), rows().count()]
 }
 
-fn zone(measure: &Measure, baseline: Option<Summary>, zone: f64) -> Option<f64> {
+fn indifference_zone(measure: &Measure, baseline: Option<Summary>, zone: f64) -> Option<f64> {
     match measure.unit {
         Some(Unit::Share | Unit::YesNo) => Some(zone),
         _ => baseline.map(|summary| zone * summary.mean.abs()),
     }
 }
 
-fn contrasts(n: usize, baseline: usize, compare: impl Fn(usize, usize) -> Option<Paired>) -> Vec<Option<Contrast>> {
+fn baseline_contrasts(n: usize, baseline: usize, compare: impl Fn(usize, usize) -> Option<Paired>) -> Vec<Option<Contrast>> {
     let of = |setting: usize| (setting != baseline).then(|| Contrast { paired: compare(baseline, setting), p_holm: None });
     let mut all: Vec<Option<Contrast>> = (0..n).map(of).collect();
     let p = |contrast: &Contrast| contrast.paired.and_then(|paired| paired.p);

@@ -1,6 +1,6 @@
 //! Opens a result folder: recognises it, separates axes from metrics, and selects the rows that count.
 
-use super::read::{self, Cells};
+use super::read::{self, CsvTable};
 use super::{About, Axis, Measure, Point, Tables};
 use crate::error::{Error, refusal};
 use crate::folder::{COLUMNS, Counts, Manifest, POINTS, RUNS, SEED, SHARDS, State, direction_of, unit_of};
@@ -9,13 +9,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
 /// Columns of `runs.csv` that are neither axes nor metrics.
-const KEYS: [&str; 4] = ["run_id", "point", "replicate", "status"];
+const KEY_COLUMNS: [&str; 4] = ["run_id", "point", "replicate", "status"];
 
 /// Files that answers are made of.
-const READ: [&str; 7] = [COLUMNS, "design.csv", "experiment.toml", POINTS, RUNS, "scenario.toml", "series.csv"];
+const INPUT_FILES: [&str; 7] = [COLUMNS, "design.csv", "experiment.toml", POINTS, RUNS, "scenario.toml", "series.csv"];
 
 /// Rows that are looked at to tell metrics from texts.
-const LOOKED_AT: usize = 200;
+const TYPE_INFERENCE_ROWS: usize = 200;
 
 impl Tables {
     /// Opens the tables of a folder. `worlds` names axes that nobody controls, where no dictionary says so.
@@ -24,9 +24,9 @@ impl Tables {
     /// When it is no result folder, is not finished, or its tables do not fit together.
     pub fn open(folder: &Path, worlds: &[String]) -> Result<Tables, Error> {
         let manifest = Manifest::read(folder)?;
-        refuse_unready(folder, manifest.as_ref())?;
+        refuse_incomplete_folder(folder, manifest.as_ref())?;
         let path = folder.join(RUNS);
-        let runs = Cells::open(&path)?;
+        let runs = CsvTable::open(&path)?;
         let dictionary = Dictionary::of(folder)?;
         if manifest.is_some() && !folder.join(COLUMNS).is_file() {
             // Without it worlds would pass for levers, and another setting for the best.
@@ -35,35 +35,36 @@ impl Tables {
             return Err(refusal(&folder.join(COLUMNS), "nothing", expected, hint));
         }
         let table = folder.join(POINTS);
-        let listed = if table.is_file() { Some(points(&table, runs.place(SEED).is_some())?) } else { None };
+        let listed = if table.is_file() { Some(read_points(&table, runs.place(SEED).is_some())?) } else { None };
         let (paths, points) = match listed {
             Some((paths, points)) => (paths, Some(points)),
             None => (runs.header.iter().filter(|name| dictionary.role(name).is_some()).cloned().collect(), None),
         };
-        let found = rows(&runs, &paths, points.as_deref(), &dictionary)?;
+        let found = scan_rows(&runs, &paths, points.as_deref(), &dictionary)?;
         let points = points.unwrap_or(found.points);
         if found.rows.is_empty() {
             let text = if found.failed > 0 { "only runs that failed" } else { "no row" };
             return Err(refusal(&path, text, "at least one run", "run it again"));
         }
         let mut about = About::of(folder, manifest.as_ref());
-        let axes = axes(&paths, &points, &dictionary, (worlds, &about.names))?;
-        let is_metric = |name: &&String| !KEYS.contains(&name.as_str()) && !paths.contains(name) && found.numeric.contains(*name);
+        let axes = build_axes(&paths, &points, &dictionary, (worlds, &about.names))?;
+        let is_metric =
+            |name: &&String| !KEY_COLUMNS.contains(&name.as_str()) && !paths.contains(name) && found.numeric.contains(*name);
         let names: Vec<&String> = runs.header.iter().filter(is_metric).collect();
         let places = names.iter().filter_map(|name| runs.place(name)).collect();
         let metrics = names.iter().map(|name| dictionary.measure(name)).collect();
         if let Some(manifest) = manifest.as_ref().filter(|manifest| manifest.status == State::Complete) {
-            refuse_other_counts(&path, manifest.runs, [found.rows.len() as u64, found.failed])?;
-            about.changed = manifest.changed(folder, &READ)?;
+            refuse_count_mismatch(&path, manifest.runs, [found.rows.len() as u64, found.failed])?;
+            about.changed = manifest.changed(folder, &INPUT_FILES)?;
         }
-        let of_point = by_point(&path, points.len(), &found.rows)?;
+        let of_point = index_rows_by_point(&path, points.len(), &found.rows)?;
         let (status, failed, rows) = (runs.place("status"), found.failed, found.rows);
         Ok(Tables { about, axes, points, metrics, failed, path, rows, of_point, places, status })
     }
 }
 
 /// Refuses what is no result folder, or not yet a whole one.
-fn refuse_unready(folder: &Path, manifest: Option<&Manifest>) -> Result<(), Error> {
+fn refuse_incomplete_folder(folder: &Path, manifest: Option<&Manifest>) -> Result<(), Error> {
     let expected = "a result folder with a table `runs.csv`";
     let hint = "`folkmoot run` and `folkmoot sweep` write one under `output/`";
     if !folder.is_dir() {
@@ -91,7 +92,7 @@ fn refuse_unready(folder: &Path, manifest: Option<&Manifest>) -> Result<(), Erro
 }
 
 /// Refuses a table with other rows than the manifest counts.
-fn refuse_other_counts(path: &Path, runs: Counts, found: [u64; 2]) -> Result<(), Error> {
+fn refuse_count_mismatch(path: &Path, runs: Counts, found: [u64; 2]) -> Result<(), Error> {
     let (said, count) = ([runs.ok, runs.failed()], |[ok, failed]: [u64; 2]| format!("{ok} runs and {failed} that failed"));
     if said == found {
         return Ok(());
@@ -111,9 +112,9 @@ impl Dictionary {
         if !path.is_file() {
             return Ok(Dictionary(entries));
         }
-        let table = Cells::open(&path)?;
+        let table = CsvTable::open(&path)?;
         let places = ["file", "column", "unit", "direction", "definition", "role"].map(|name| table.place(name));
-        table.each(|_, row| {
+        table.for_each_row(|_, row| {
             let cell = |at: usize| places[at].and_then(|place| row.get(place)).unwrap_or_default().to_owned();
             if [RUNS, POINTS].contains(&cell(0).as_str()) {
                 let (unit, better) = (unit_of(&cell(2)), direction_of(&cell(3)));
@@ -142,13 +143,13 @@ impl Dictionary {
 }
 
 /// The paths and rows of `points.csv`. Its seeds are those of worlds, unless the rows name them as an axis.
-fn points(path: &Path, varies_seed: bool) -> Result<(Vec<String>, Vec<Point>), Error> {
-    let table = Cells::open(path)?;
-    let Some(key) = table.place("point") else { return Err(read::no_column(path, "point", &table.header)) };
+fn read_points(path: &Path, varies_seed: bool) -> Result<(Vec<String>, Vec<Point>), Error> {
+    let table = CsvTable::open(path)?;
+    let Some(key) = table.place("point") else { return Err(read::missing_column_error(path, "point", &table.header)) };
     let seed = table.place(SEED);
     let is_axis = |place: usize| place != key && (varies_seed || Some(place) != seed);
     let mut points: Vec<Point> = Vec::new();
-    table.each(|_, row| {
+    table.for_each_row(|_, row| {
         let cells = row.iter().enumerate().filter(|(place, _)| is_axis(*place)).map(|(_, cell)| cell.to_owned()).collect();
         points.push(Point { id: row[key].to_owned(), cells, seed: seed.map(|place| row[place].to_owned()) });
         Ok(())
@@ -163,7 +164,7 @@ fn points(path: &Path, varies_seed: bool) -> Result<(Vec<String>, Vec<Point>), E
 }
 
 /// What a first look at the rows finds.
-struct Inventory {
+struct RowScan {
     rows: Vec<(u32, u64)>,
     points: Vec<Point>,
     failed: u64,
@@ -173,26 +174,26 @@ struct Inventory {
 }
 
 /// Reads point, replicate and status of each row. Without a table of points, points are those of the rows.
-fn rows(runs: &Cells, paths: &[String], points: Option<&[Point]>, dictionary: &Dictionary) -> Result<Inventory, Error> {
+fn scan_rows(runs: &CsvTable, paths: &[String], points: Option<&[Point]>, dictionary: &Dictionary) -> Result<RowScan, Error> {
     let path = runs.path.as_path();
     let [point, replicate, status] = ["point", "replicate", "status"].map(|name| runs.place(name));
     if points.is_some() && point.is_none() {
-        return Err(read::no_column(path, "point", &runs.header));
+        return Err(read::missing_column_error(path, "point", &runs.header));
     }
     let axes: Vec<Option<usize>> = paths.iter().map(|path| runs.place(path)).collect();
     let mut known: BTreeMap<String, u32> =
         points.into_iter().flatten().zip(0..).map(|(point, at)| (point.id.clone(), at)).collect();
-    let mut found = Inventory { rows: Vec::new(), points: Vec::new(), failed: 0, numeric: Vec::new() };
+    let mut found = RowScan { rows: Vec::new(), points: Vec::new(), failed: 0, numeric: Vec::new() };
     // How many numbers, and which words, by column.
     let mut looks = vec![(0, BTreeSet::new()); runs.header.len()];
     let mut seen: Vec<u64> = vec![0; known.len()];
-    runs.each(|line, row| {
+    runs.for_each_row(|line, row| {
         // The first line is the header.
-        if line <= LOOKED_AT + 1 {
+        if line <= TYPE_INFERENCE_ROWS + 1 {
             for (((numbers, words), cell), name) in looks.iter_mut().zip(row).zip(&runs.header) {
                 match read::number(cell) {
                     Ok(value) => *numbers += usize::from(value.is_some()),
-                    Err(()) if dictionary.is_metric(name) => return Err(read::no_number(path, name, line, cell)),
+                    Err(()) if dictionary.is_metric(name) => return Err(read::number_error(path, name, line, cell)),
                     Err(()) => drop(words.insert(cell.to_owned())),
                 }
             }
@@ -223,7 +224,7 @@ fn rows(runs: &Cells, paths: &[String], points: Option<&[Point]>, dictionary: &D
             refuse_contradiction(path, (row, line), (paths, &axes), point)?;
         }
         let number = match replicate {
-            Some(place) => row[place].parse::<u64>().map_err(|_| read::no_number(path, "replicate", line, &row[place]))?,
+            Some(place) => row[place].parse::<u64>().map_err(|_| read::number_error(path, "replicate", line, &row[place]))?,
             None => seen[at as usize],
         };
         seen[at as usize] += 1;
@@ -255,7 +256,7 @@ fn refuse_contradiction(
     Ok(())
 }
 
-fn axes(
+fn build_axes(
     paths: &[String],
     points: &[Point],
     dictionary: &Dictionary,
@@ -277,7 +278,7 @@ fn axes(
 }
 
 /// Replicates and rows of each point, by replicate.
-fn by_point(path: &Path, n_points: usize, rows: &[(u32, u64)]) -> Result<Vec<Vec<(u64, usize)>>, Error> {
+fn index_rows_by_point(path: &Path, n_points: usize, rows: &[(u32, u64)]) -> Result<Vec<Vec<(u64, usize)>>, Error> {
     let mut of_point = vec![Vec::new(); n_points];
     for (row, (point, replicate)) in rows.iter().enumerate() {
         of_point[*point as usize].push((*replicate, row));

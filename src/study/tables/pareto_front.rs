@@ -1,6 +1,6 @@
 //! The Pareto front of two metrics: the undominated settings, and the uncertain ones.
 
-use super::adjustment::held;
+use super::adjustment::adjust_for_other_levers;
 use super::{Column, Settings, Tables};
 use crate::folder::LEVEL;
 use folkmoot_base::stats::{is_told, mean};
@@ -20,7 +20,7 @@ pub enum Standing {
 ///
 /// * `values`: of both metrics, one per row. `more`: whether more is better, of each.
 pub fn standings(tables: &Tables, settings: &Settings, values: [&[Option<f64>]; 2], more: [bool; 2]) -> Vec<Option<Standing>> {
-    let held = values.map(|values| held(tables, settings, values));
+    let held = values.map(|values| adjust_for_other_levers(tables, settings, values));
     let columns = [0, 1].map(|which| Column(tables, &held[which].values));
     let sign = more.map(|more| if more { 1.0 } else { -1.0 });
     let score = |which: usize, setting: usize| mean(&settings.units(&columns[which], setting)).map(|mean| sign[which] * mean);

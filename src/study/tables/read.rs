@@ -11,28 +11,28 @@ use std::path::{Path, PathBuf};
 const VALUES_AT_ONCE: usize = 16 << 20;
 
 /// A table on disk.
-pub struct Cells {
+pub struct CsvTable {
     /// Where it is.
     pub path: PathBuf,
     /// Names of its columns.
     pub header: Vec<String>,
 }
 
-impl Cells {
+impl CsvTable {
     /// Reads the first line.
     ///
     /// # Errors
     /// When the file cannot be read, is empty, or names a column twice.
-    pub fn open(path: &Path) -> Result<Cells, Error> {
-        let mut reader = reader(path)?;
+    pub fn open(path: &Path) -> Result<CsvTable, Error> {
+        let mut reader = open_reader(path)?;
         let header: Vec<String> =
-            reader.headers().map_err(|error| broken(path, error))?.iter().map(unguarded).map(str::to_owned).collect();
+            reader.headers().map_err(|error| csv_error(path, error))?.iter().map(unguarded).map(str::to_owned).collect();
         let twice = header.iter().enumerate().find(|(place, name)| header[..*place].contains(name));
         if let Some((_, name)) = twice {
             let hint = "give each column a unique name";
             return Err(refusal(path, format!("the column `{name}` twice"), "distinct column names", hint));
         }
-        Ok(Cells { path: path.to_owned(), header })
+        Ok(CsvTable { path: path.to_owned(), header })
     }
 
     /// The place of a column.
@@ -44,10 +44,10 @@ impl Cells {
     ///
     /// # Errors
     /// When a row cannot be read or has too many or too few cells, and what `take` says.
-    pub fn each(&self, mut take: impl FnMut(usize, &StringRecord) -> Result<(), Error>) -> Result<(), Error> {
-        let mut reader = reader(&self.path)?;
+    pub fn for_each_row(&self, mut take: impl FnMut(usize, &StringRecord) -> Result<(), Error>) -> Result<(), Error> {
+        let mut reader = open_reader(&self.path)?;
         let (mut row, mut line) = (StringRecord::new(), 1);
-        while reader.read_record(&mut row).map_err(|error| broken(&self.path, error))? {
+        while reader.read_record(&mut row).map_err(|error| csv_error(&self.path, error))? {
             // What was put before a text to keep spreadsheets from running it is no part of it.
             if row.iter().any(|cell| cell.starts_with('\'')) {
                 row = row.iter().map(unguarded).collect();
@@ -59,11 +59,11 @@ impl Cells {
     }
 }
 
-fn reader(path: &Path) -> Result<csv::Reader<std::fs::File>, Error> {
-    csv::Reader::from_path(path).map_err(|error| broken(path, error))
+fn open_reader(path: &Path) -> Result<csv::Reader<std::fs::File>, Error> {
+    csv::Reader::from_path(path).map_err(|error| csv_error(path, error))
 }
 
-fn broken(path: &Path, error: csv::Error) -> Error {
+fn csv_error(path: &Path, error: csv::Error) -> Error {
     let line = error.position().map_or_else(String::new, |position| format!(" in line {}", position.line()));
     let found = match error.kind() {
         csv::ErrorKind::UnequalLengths { expected_len, len, .. } => format!("{len} cells instead of {expected_len}{line}"),
@@ -75,7 +75,7 @@ fn broken(path: &Path, error: csv::Error) -> Error {
 }
 
 /// The problem of a column that is not there.
-pub fn no_column(path: &Path, name: &str, header: &[String]) -> Error {
+pub fn missing_column_error(path: &Path, name: &str, header: &[String]) -> Error {
     let known: Vec<&str> = header.iter().map(String::as_str).collect();
     let near = nearest_or_all(name, &known).filter(|hint| hint.starts_with("did"));
     let hint = near.unwrap_or_else(|| {
@@ -85,26 +85,26 @@ pub fn no_column(path: &Path, name: &str, header: &[String]) -> Error {
 }
 
 /// The problem of a cell that is no number.
-pub fn no_number(path: &Path, column: &str, line: usize, found: &str) -> Error {
+pub fn number_error(path: &Path, column: &str, line: usize, found: &str) -> Error {
     let hint = "leave the cell empty if there is no value";
     refusal(path, format!("`{found}` in line {line}"), format!("a number in `{column}`"), hint)
 }
 
 /// Largest number that is read: the squares of a billion of them add up to one.
-const MOST: f64 = 1e149;
+const MAX_MAGNITUDE: f64 = 1e149;
 
 /// What programs and people write where there is no value, in small letters or large ones.
-const NOTHING: [&str; 13] = ["", "na", "n/a", "#n/a", "<na>", "nan", "null", "none", "-", "–", "—", ".", "?"];
+const MISSING_VALUE_MARKERS: [&str; 13] = ["", "na", "n/a", "#n/a", "<na>", "nan", "null", "none", "-", "–", "—", ".", "?"];
 
 /// A cell as a number, or that there is none.
 ///
 /// # Errors
 /// When it is something else, or too large to be added up.
 pub fn number(cell: &str) -> Result<Option<f64>, ()> {
-    if NOTHING.iter().any(|nothing| cell.eq_ignore_ascii_case(nothing)) {
+    if MISSING_VALUE_MARKERS.iter().any(|nothing| cell.eq_ignore_ascii_case(nothing)) {
         return Ok(None);
     }
-    cell.parse::<f64>().ok().filter(|number| number.abs() <= MOST).map(Some).ok_or(())
+    cell.parse::<f64>().ok().filter(|number| number.abs() <= MAX_MAGNITUDE).map(Some).ok_or(())
 }
 
 impl Tables {
@@ -113,9 +113,11 @@ impl Tables {
     /// # Errors
     /// That cell, and when the table cannot be read.
     pub fn refuse_words(&self, column: &str) -> Result<(), Error> {
-        let table = Cells::open(&self.path)?;
+        let table = CsvTable::open(&self.path)?;
         let Some(place) = table.place(column) else { return Ok(()) };
-        table.each(|line, row| number(&row[place]).map(drop).map_err(|()| no_number(&self.path, column, line, &row[place])))
+        table.for_each_row(|line, row| {
+            number(&row[place]).map(drop).map_err(|()| number_error(&self.path, column, line, &row[place]))
+        })
     }
 
     /// The values of metrics, by metric one per row.
@@ -123,20 +125,20 @@ impl Tables {
     /// # Errors
     /// When the table cannot be read, or a cell is no number.
     pub fn values(&self, metrics: &[usize]) -> Result<Vec<Vec<Option<f64>>>, Error> {
-        Ok(self.columns(metrics)?.iter().map(|column| spelt(column)).collect())
+        Ok(self.columns(metrics)?.iter().map(|column| nan_to_none(column)).collect())
     }
 
     /// The same with `NaN` where there is no value, which takes half the room.
     fn columns(&self, metrics: &[usize]) -> Result<Vec<Vec<f64>>, Error> {
-        let table = Cells::open(&self.path)?;
+        let table = CsvTable::open(&self.path)?;
         let mut values = vec![Vec::with_capacity(self.rows.len()); metrics.len()];
-        table.each(|line, row| {
+        table.for_each_row(|line, row| {
             if self.status.is_some_and(|place| &row[place] != "ok") {
                 return Ok(());
             }
             for (values, &metric) in values.iter_mut().zip(metrics) {
                 let cell = &row[self.places[metric]];
-                let value = number(cell).map_err(|()| no_number(&self.path, &self.metrics[metric].id, line, cell))?;
+                let value = number(cell).map_err(|()| number_error(&self.path, &self.metrics[metric].id, line, cell))?;
                 values.push(value.unwrap_or(f64::NAN));
             }
             Ok(())
@@ -153,13 +155,13 @@ impl Tables {
         let all: Vec<usize> = (0..self.metrics.len()).collect();
         for group in all.chunks(at_once) {
             let columns = self.columns(group)?;
-            group.iter().zip(&columns).for_each(|(metric, column)| take(*metric, &spelt(column)));
+            group.iter().zip(&columns).for_each(|(metric, column)| take(*metric, &nan_to_none(column)));
         }
         Ok(())
     }
 }
 
-fn spelt(column: &[f64]) -> Vec<Option<f64>> {
+fn nan_to_none(column: &[f64]) -> Vec<Option<f64>> {
     column.iter().map(|value| (!value.is_nan()).then_some(*value)).collect()
 }
 

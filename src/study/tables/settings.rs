@@ -22,7 +22,7 @@ use crate::error::{Error, refusal};
 use crate::folder::LEVEL;
 use crate::plan::Role;
 use folkmoot_base::stats::{
-    Error as Stray, Kind, Paired, Summary, apart, apart_yes_no, are_yes_no, one_way, paired, paired_yes_no,
+    Error as StandardError, Kind, Paired, Summary, apart, apart_yes_no, are_yes_no, one_way, paired, paired_yes_no,
 };
 use folkmoot_model::scenario::{NONE, UNCHANGED, nearest_or_all, quantity, shown};
 use std::collections::{BTreeMap, BTreeSet};
@@ -75,12 +75,12 @@ pub struct Settings {
     /// Levers that differ with those that are asked for, so that nobody can tell which of them does what.
     pub along: Vec<usize>,
     /// By setting: its points, by block.
-    places: Vec<Vec<Place>>,
+    places: Vec<Vec<PointPosition>>,
 }
 
 /// Where a point is.
 #[derive(Clone, Copy, Debug, PartialEq)]
-struct Place {
+struct PointPosition {
     block: usize,
     world: usize,
     /// The setting of the other levers.
@@ -94,14 +94,14 @@ impl Settings {
     /// # Errors
     /// When two points have the same values of all axes: they cannot be told apart.
     pub fn of(tables: &Tables, by: &[usize]) -> Result<Settings, Error> {
-        let roles: Vec<Option<Role>> = (0..tables.axes.len()).map(|axis| told_apart(tables, by, axis)).collect();
+        let roles: Vec<Option<Role>> = (0..tables.axes.len()).map(|axis| independent_role(tables, by, axis)).collect();
         let placed = tables.points.iter().map(|point| (point.cells.as_slice(), point.seed.clone()));
         let listed = tables.about.lists_worlds && tables.rows.iter().any(|(_, replicate)| *replicate > 0);
         let mut found = Settings::sorted((&roles, by), placed, listed);
-        found.along = if found.over == Over::Draws { found.linked(tables, &roles) } else { Vec::new() };
+        found.along = if found.over == Over::Draws { found.confounded_levers(tables, &roles) } else { Vec::new() };
         let twice = found.places.iter().flat_map(|places| places.windows(2)).find(|pair| pair[0].block == pair[1].block);
         match twice {
-            Some(pair) => Err(doubled(&tables.points[pair[0].point].id, &tables.points[pair[1].point].id)),
+            Some(pair) => Err(duplicate_points_error(&tables.points[pair[0].point].id, &tables.points[pair[1].point].id)),
             None => Ok(found),
         }
     }
@@ -116,7 +116,7 @@ impl Settings {
     ) -> Settings {
         let (mut settings, mut blocks) = (Numbering::default(), Numbering::default());
         let (mut worlds, mut besides) = (Numbering::default(), Numbering::default());
-        let (mut cells, mut first, mut places): (Vec<Vec<String>>, Vec<usize>, Vec<Vec<Place>>) = Default::default();
+        let (mut cells, mut first, mut places): (Vec<Vec<String>>, Vec<usize>, Vec<Vec<PointPosition>>) = Default::default();
         for (point, (values, seed)) in points.enumerate() {
             let of = |wanted: &dyn Fn(usize) -> bool| -> Vec<&'p str> {
                 (0..roles.len()).filter(|&axis| wanted(axis)).map(|axis| values[axis].as_str()).collect()
@@ -132,11 +132,11 @@ impl Settings {
                 first.push(point);
                 places.push(Vec::new());
             }
-            places[setting].push(Place { block, world, beside: besides.number(others(Role::Lever)), point });
+            places[setting].push(PointPosition { block, world, beside: besides.number(others(Role::Lever)), point });
         }
         places.iter_mut().for_each(|places| places.sort_by_key(|place| place.block));
-        let differing = |of: fn(&Place) -> usize| {
-            let counts = || places.iter().map(|places| distinct(places, of).len());
+        let differing = |of: fn(&PointPosition) -> usize| {
+            let counts = || places.iter().map(|places| distinct_indices(places, of).len());
             [counts().min().unwrap_or(0), counts().max().unwrap_or(0)]
         };
         let (n_worlds, n_beside) = (worlds.0.len(), differing(|place| place.beside));
@@ -151,21 +151,21 @@ impl Settings {
 
     /// Other levers whose values differ between settings: by more than chance where they were drawn, at all where somebody chose them.
     /// `roles` says which there are.
-    fn linked(&self, tables: &Tables, roles: &[Option<Role>]) -> Vec<usize> {
+    fn confounded_levers(&self, tables: &Tables, roles: &[Option<Role>]) -> Vec<usize> {
         let others: Vec<usize> =
             (0..roles.len()).filter(|axis| !self.by.contains(axis) && roles[*axis] == Some(Role::Lever)).collect();
         let is_linked = |axis: &usize| {
-            let cell = |place: &Place| tables.points[place.point].cells[*axis].as_str();
+            let cell = |place: &PointPosition| tables.points[place.point].cells[*axis].as_str();
             let words: BTreeSet<&str> = self.places.iter().flatten().map(cell).collect();
             let numbers = words.iter().all(|word| quantity(word).is_some());
             // One of two words, or a number; of more words each against the rest.
             let columns: Vec<&str> = if numbers { vec![""] } else { words.iter().skip(1).copied().collect() };
-            let number = |place: &Place, column: &str| match quantity(cell(place)).filter(|_| numbers) {
+            let number = |place: &PointPosition, column: &str| match quantity(cell(place)).filter(|_| numbers) {
                 Some((_, number)) => number,
                 None => f64::from(u8::from(cell(place) == column)),
             };
             columns.iter().any(|column| {
-                let draws = |places: &Vec<Place>| -> Vec<f64> {
+                let draws = |places: &Vec<PointPosition>| -> Vec<f64> {
                     let by_draw: BTreeMap<usize, f64> =
                         places.iter().map(|place| (place.beside, number(place, column))).collect();
                     by_draw.into_values().collect()
@@ -173,7 +173,8 @@ impl Settings {
                 let groups: Vec<Vec<f64>> = self.places.iter().map(draws).collect();
                 let chosen = tables.about.lists_levers;
                 words.len() > 1
-                    && (chosen || one_way(&groups).is_none_or(|p| p * ((others.len() * columns.len()) as f64) < LINKED))
+                    && (chosen
+                        || one_way(&groups).is_none_or(|p| p * ((others.len() * columns.len()) as f64) < CONFOUNDING_ALPHA))
             })
         };
         others.iter().copied().filter(is_linked).collect()
@@ -219,30 +220,30 @@ impl Settings {
 }
 
 /// Chance that levers which were drawn apart are taken for linked.
-const LINKED: f64 = 0.001;
+const CONFOUNDING_ALPHA: f64 = 0.001;
 
 /// Bits of the number of a replicate, where the world goes before it.
-const REPLICATES: u32 = 40;
+const REPLICATE_BITS: u32 = 40;
 
 /// What is wanted of units, world by world.
 fn strata<T>(units: &[(u64, T)], of: impl Fn(&T) -> f64) -> Vec<Vec<f64>> {
-    let worlds = units.chunk_by(|a, b| a.0 >> REPLICATES == b.0 >> REPLICATES);
+    let worlds = units.chunk_by(|a, b| a.0 >> REPLICATE_BITS == b.0 >> REPLICATE_BITS);
     worlds.map(|units| units.iter().map(|(_, unit)| of(unit)).collect()).collect()
 }
 
 /// What counts as one, for each replicate of a point.
-fn unit(over: Over, place: Place) -> impl Fn(u64) -> u64 {
+fn unit(over: Over, place: PointPosition) -> impl Fn(u64) -> u64 {
     move |replicate| match over {
         Over::Worlds => place.world as u64,
         Over::Draws => place.beside as u64,
         Over::Runs => replicate,
-        Over::Listed => (place.world as u64) << REPLICATES | replicate,
+        Over::Listed => (place.world as u64) << REPLICATE_BITS | replicate,
     }
 }
 
 /// What an axis is beside those that are asked for; `None` if one of them lies in the part that this one keeps or takes out: its own
 /// values say which.
-fn told_apart(tables: &Tables, by: &[usize], axis: usize) -> Option<Role> {
+fn independent_role(tables: &Tables, by: &[usize], axis: usize) -> Option<Role> {
     let Axis { path, role, cells, .. } = &tables.axes[axis];
     let lies_inside =
         |other: &usize| tables.axes[*other].path.strip_prefix(path.as_str()).is_some_and(|rest| rest.starts_with('.'));
@@ -251,7 +252,7 @@ fn told_apart(tables: &Tables, by: &[usize], axis: usize) -> Option<Role> {
 }
 
 /// Whether half of the points, or more, differ from one of another setting in nothing else.
-fn are_crossed(places: &[Vec<Place>]) -> bool {
+fn are_crossed(places: &[Vec<PointPosition>]) -> bool {
     let mut met: BTreeMap<usize, usize> = BTreeMap::new();
     places.iter().flatten().for_each(|place| *met.entry(place.block).or_insert(0) += 1);
     let shared: usize = met.values().filter(|settings| **settings > 1).sum();
@@ -259,17 +260,17 @@ fn are_crossed(places: &[Vec<Place>]) -> bool {
 }
 
 /// The points of two settings that differ in nothing else.
-fn common(one: &[Place], other: &[Place]) -> Vec<(Place, Place)> {
-    let at = |place: &Place| other.binary_search_by_key(&place.block, |other| other.block).ok();
+fn matched_points(one: &[PointPosition], other: &[PointPosition]) -> Vec<(PointPosition, PointPosition)> {
+    let at = |place: &PointPosition| other.binary_search_by_key(&place.block, |other| other.block).ok();
     one.iter().filter_map(|place| Some((*place, other[at(place)?]))).collect()
 }
 
-fn distinct(places: &[Place], of: fn(&Place) -> usize) -> BTreeSet<usize> {
+fn distinct_indices(places: &[PointPosition], of: fn(&PointPosition) -> usize) -> BTreeSet<usize> {
     places.iter().map(of).collect()
 }
 
 /// Means by unit, by number of the unit.
-fn means<const N: usize>(mut values: Vec<(u64, [f64; N])>) -> Vec<(u64, [f64; N])> {
+fn means_by_unit<const N: usize>(mut values: Vec<(u64, [f64; N])>) -> Vec<(u64, [f64; N])> {
     values.sort_by_key(|(unit, _)| *unit);
     let mean = |group: &[(u64, [f64; N])]| {
         let mean = std::array::from_fn(|at| group.iter().map(|(_, values)| values[at]).sum::<f64>() / group.len() as f64);
@@ -289,7 +290,7 @@ impl<K: Ord> Numbering<K> {
     }
 }
 
-fn doubled(one: &str, other: &str) -> Error {
+fn duplicate_points_error(one: &str, other: &str) -> Error {
     let hint = "add a column to `points.csv` for the input that distinguishes them";
     let found = format!("the same values at `{one}` and `{other}`");
     refusal("points.csv".as_ref(), found, "points that differ in an axis", hint)

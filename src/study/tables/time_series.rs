@@ -1,6 +1,6 @@
 //! Reads time series from `series.csv`, by lever setting.
 
-use super::read::{self, Cells, number};
+use super::read::{self, CsvTable, number};
 use super::{Settings, Tables};
 use crate::error::Error;
 use crate::folder::{Date, SERIES};
@@ -8,11 +8,11 @@ use folkmoot_base::stats::{mean, quantile};
 use std::collections::BTreeMap;
 
 /// The columns that are needed.
-const NUMBERS: [&str; 8] = ["day", "mean", "q05", "q25", "q50", "q75", "q95", "n"];
+const NUMERIC_COLUMNS: [&str; 8] = ["day", "mean", "q05", "q25", "q50", "q75", "q95", "n"];
 
 /// Runs that have a value at a date for one that has none, at most: the first harm is known early in some runs, and they are not like
 /// the others.
-const WITHOUT: f64 = 9.0;
+const MAX_MISSING_RATIO: f64 = 9.0;
 
 impl Tables {
     /// The dates of metrics, by metric and setting: of its only point how its runs spread, else how the means of its worlds do. `None`
@@ -25,41 +25,42 @@ impl Tables {
         if !path.is_file() {
             return Ok(None);
         }
-        let table = Cells::open(&path)?;
-        let place = |name: &str| table.place(name).ok_or_else(|| read::no_column(&path, name, &table.header));
-        let (metric, places) = (place("metric")?, NUMBERS.map(place));
+        let table = CsvTable::open(&path)?;
+        let place = |name: &str| table.place(name).ok_or_else(|| read::missing_column_error(&path, name, &table.header));
+        let (metric, places) = (place("metric")?, NUMERIC_COLUMNS.map(place));
         let places: Vec<usize> = places.into_iter().collect::<Result<_, Error>>()?;
         let ids: BTreeMap<&str, usize> = self.points.iter().enumerate().map(|(at, point)| (point.id.as_str(), at)).collect();
         let mut found = vec![vec![Vec::new(); self.points.len()]; metrics.len()];
-        table.each(|line, row| {
+        table.for_each_row(|line, row| {
             // Runs of one scenario have one point, which the table does not name.
             let point = table.place("point").map_or(Some(0), |place| ids.get(&row[place]).copied());
             let wanted = metrics.iter().position(|wanted| self.metrics[*wanted].id == row[metric]);
             let (Some(point), Some(wanted)) = (point, wanted) else { return Ok(()) };
             let cell = |idx: usize| {
                 let text = &row[places[idx]];
-                number(text).map_err(|()| read::no_number(&path, NUMBERS[idx], line, text))
+                number(text).map_err(|()| read::number_error(&path, NUMERIC_COLUMNS[idx], line, text))
             };
             let quantiles = [cell(2)?, cell(3)?, cell(4)?, cell(5)?, cell(6)?];
             found[wanted][point].push((cell(7)?.unwrap_or(0.0), Date::new(cell(0)?.unwrap_or(0.0), cell(1)?, quantiles)));
             Ok(())
         })?;
         let of_metric = |points: Vec<Vec<(f64, Date)>>| {
-            let points: Vec<Vec<Date>> = points.into_iter().map(well_known).collect();
-            (0..settings.len()).map(|setting| course(settings, setting, &points)).collect()
+            let points: Vec<Vec<Date>> = points.into_iter().map(mask_sparse_dates).collect();
+            (0..settings.len()).map(|setting| setting_series(settings, setting, &points)).collect()
         };
         Ok(Some(found.into_iter().map(of_metric).collect()))
     }
 }
 
 /// The dates with their numbers of runs, without the values that few runs have.
-fn well_known(dates: Vec<(f64, Date)>) -> Vec<Date> {
+fn mask_sparse_dates(dates: Vec<(f64, Date)>) -> Vec<Date> {
     let most = dates.iter().map(|(n, _)| *n).fold(0.0, f64::max);
-    let known = |(n, date): (f64, Date)| if (1.0 + WITHOUT) * n < most { Date::new(date.day, None, [None; 5]) } else { date };
+    let known =
+        |(n, date): (f64, Date)| if (1.0 + MAX_MISSING_RATIO) * n < most { Date::new(date.day, None, [None; 5]) } else { date };
     dates.into_iter().map(known).collect()
 }
 
-fn course(settings: &Settings, setting: usize, points: &[Vec<Date>]) -> Vec<Date> {
+fn setting_series(settings: &Settings, setting: usize, points: &[Vec<Date>]) -> Vec<Date> {
     let inside: Vec<(usize, &Vec<Date>)> = settings.points(setting).map(|(world, point)| (world, &points[point])).collect();
     if let [(_, only)] = inside.as_slice() {
         return (*only).clone();

@@ -6,10 +6,10 @@ use folkmoot_base::stats::{Kind, Summary, mean};
 use folkmoot_model::scenario::Scale;
 
 /// Distinct numbers up to which each is a place of its own.
-const FEW: usize = 20;
+const MAX_DISTINCT: usize = 20;
 /// Places that more numbers are put together to, and points of each at least.
-const PLACES: usize = 16;
-const ENOUGH: usize = 8;
+const MAX_BINS: usize = 16;
+const MIN_POINTS_PER_BIN: usize = 8;
 
 /// Places along an axis, by place: its number or that of its class, and what the points near there say.
 pub type Course = Vec<(f64, Summary)>;
@@ -24,7 +24,7 @@ pub fn course(tables: &Tables, axis: &Axis, values: &[Option<f64>], kind: Kind) 
     };
     let mut dots: Vec<(f64, f64)> = means.iter().enumerate().filter_map(|(point, mean)| Some((place(point), (*mean)?))).collect();
     dots.sort_by(|a, b| a.0.total_cmp(&b.0));
-    let groups = if axis.cells.len() <= FEW || !axis.is_numeric() { by_value(&dots) } else { by_number(&dots) };
+    let groups = if axis.cells.len() <= MAX_DISTINCT || !axis.is_numeric() { value_bins(&dots) } else { quantile_bins(&dots) };
     let factor = scale(axis).0;
     let together = |group: &[(f64, f64)]| {
         let at = mean(&group.iter().map(|(place, _)| *place).collect::<Vec<f64>>())?;
@@ -42,13 +42,13 @@ pub fn scale(axis: &Axis) -> (f64, &'static str) {
     }
 }
 
-fn by_value(dots: &[(f64, f64)]) -> Vec<&[(f64, f64)]> {
+fn value_bins(dots: &[(f64, f64)]) -> Vec<&[(f64, f64)]> {
     dots.chunk_by(|a, b| (a.0 - b.0).abs() < 1e-12).collect()
 }
 
 /// Groups of neighbours, equally large but for one.
-fn by_number(dots: &[(f64, f64)]) -> Vec<&[(f64, f64)]> {
-    let places = (dots.len() / ENOUGH).clamp(1, PLACES);
+fn quantile_bins(dots: &[(f64, f64)]) -> Vec<&[(f64, f64)]> {
+    let places = (dots.len() / MIN_POINTS_PER_BIN).clamp(1, MAX_BINS);
     let end = |n: usize| n * dots.len() / places;
     (0..places).map(|n| &dots[end(n)..end(n + 1)]).collect()
 }
@@ -61,9 +61,9 @@ mod tests {
     fn neighbours_are_put_together_in_equal_parts_and_values_by_value() {
         let dots: Vec<(f64, f64)> = (0..100).map(|n| (f64::from(n) / 100.0, 0.0)).collect();
         let sizes = |groups: Vec<&[(f64, f64)]>| groups.iter().map(|group| group.len()).collect::<Vec<usize>>();
-        assert_eq!(sizes(by_number(&dots)), [8, 8, 9, 8, 8, 9, 8, 8, 9, 8, 8, 9].map(|n: usize| n).to_vec());
-        assert_eq!(sizes(by_number(&dots[..5])), [5]);
-        assert_eq!(sizes(by_value(&[(1.0, 0.0), (1.0, 3.0), (2.0, 0.0)])), [2, 1]);
-        assert_eq!(sizes(by_number(&[])), [0]);
+        assert_eq!(sizes(quantile_bins(&dots)), [8, 8, 9, 8, 8, 9, 8, 8, 9, 8, 8, 9].map(|n: usize| n).to_vec());
+        assert_eq!(sizes(quantile_bins(&dots[..5])), [5]);
+        assert_eq!(sizes(value_bins(&[(1.0, 0.0), (1.0, 3.0), (2.0, 0.0)])), [2, 1]);
+        assert_eq!(sizes(quantile_bins(&[])), [0]);
     }
 }

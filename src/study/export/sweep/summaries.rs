@@ -51,7 +51,7 @@ pub fn tell(plan: &Plan, rows: &Rows, order: &[u32], threads: &ThreadPool) -> Re
     };
     let mut pools: Vec<Decisiveness> =
         plan.points.iter().map(|point| Decisiveness::new(&point.scenario, columns(&point.places))).collect();
-    pooled::look(rows, &mut pools, |row| order[row] as usize)?;
+    pooled::pool_runs(rows, &mut pools, |row| order[row] as usize)?;
     let spread = Offsets::new(plan, order);
     let settings = settings(plan);
     let mut reported = BTreeMap::new();

@@ -20,19 +20,19 @@ pub fn column_names(columns: &'static [Definition]) -> impl Iterator<Item = Stri
 }
 
 /// Unit and range of what is told in those of the metric.
-const ANY: &str = "of the metric";
+const AS_METRIC: &str = "of the metric";
 const SHARE: [&str; 2] = ["share", "0 to 1"];
 pub const COUNT: [&str; 2] = ["count", "whole, 0 and up"];
 const TEXT: [&str; 2] = ["", "text"];
 const DAYS: [&str; 2] = ["days", "0 and up"];
-const DELTA: [&str; 2] = [ANY, "any"];
-const METRIC: [&str; 2] = [ANY, ANY];
+const DELTA: [&str; 2] = [AS_METRIC, "any"];
+const METRIC: [&str; 2] = [AS_METRIC, AS_METRIC];
 
 const fn key(name: &'static str, [unit, range]: [&'static str; 2], definition: &'static str) -> Definition {
     Definition { name, role: "key", unit, range, definition }
 }
 
-const fn number(name: &'static str, [unit, range]: [&'static str; 2], definition: &'static str) -> Definition {
+const fn statistic(name: &'static str, [unit, range]: [&'static str; 2], definition: &'static str) -> Definition {
     Definition { name, role: "statistic", unit, range, definition }
 }
 
@@ -41,12 +41,12 @@ const fn note(name: &'static str, definition: &'static str) -> Definition {
 }
 
 /// Which method an interval has.
-const METHODS: &str = "Method of the interval: `wilson` for a proportion of runs, `t` for a mean (Student; \
+const METHOD_DEFINITION: &str = "Method of the interval: `wilson` for a proportion of runs, `t` for a mean (Student; \
     limited to 0 to 1 for a share), `exact_bound` (one-sided) if every run had 0 or every run had 1, \
     `jackknife` (Tukey; leaving out one run at a time) for a value pooled over all runs.";
 
 // Columns that several tables share.
-const VARIANCE_RATIO: Definition = number(
+const VARIANCE_RATIO: Definition = statistic(
     "variance_ratio",
     ["", "0 and up"],
     "Variance of the difference between independent runs divided by that between paired runs: the factor by \
@@ -75,13 +75,13 @@ pub const OF_RUNS: &[Definition] = &[
 pub const OF_SERIES: &[Definition] = &[
     key("day", DAYS, "Reporting date, days since the start."),
     key("metric", TEXT, "Id of the metric, computed from the start of the run to the date."),
-    number("n", COUNT, "Number of runs with a value at the date."),
-    number("mean", METRIC, "Mean over the runs with a value."),
-    number("q05", METRIC, "5th percentile of the runs with a value (quantile type 7 of Hyndman and Fan)."),
-    number("q25", METRIC, "25th percentile of the runs with a value."),
-    number("q50", METRIC, "Median of the runs with a value."),
-    number("q75", METRIC, "75th percentile of the runs with a value."),
-    number("q95", METRIC, "95th percentile of the runs with a value."),
+    statistic("n", COUNT, "Number of runs with a value at the date."),
+    statistic("mean", METRIC, "Mean over the runs with a value."),
+    statistic("q05", METRIC, "5th percentile of the runs with a value (quantile type 7 of Hyndman and Fan)."),
+    statistic("q25", METRIC, "25th percentile of the runs with a value."),
+    statistic("q50", METRIC, "Median of the runs with a value."),
+    statistic("q75", METRIC, "75th percentile of the runs with a value."),
+    statistic("q95", METRIC, "95th percentile of the runs with a value."),
 ];
 
 /// What each of them leaves, if that is kept, before its metrics.
@@ -96,28 +96,28 @@ pub const OF_RAW: &[Definition] = &[
 pub const OF_SUMMARY: &[Definition] = &[
     METRIC_ID,
     METRIC_UNIT,
-    number("n", COUNT, "Number of runs with a value; for a setting in several worlds, the number of worlds."),
-    number("mean", METRIC, "Mean of the `n` values; if `method` is `jackknife`, the value pooled over all runs."),
-    number("sd", [ANY, "0 and up"], "Standard deviation of the `n` values."),
-    number("low", METRIC, "Lower end of the 95 % interval of the mean."),
-    number("high", METRIC, "Upper end of the 95 % interval of the mean."),
-    note("method", METHODS),
-    number("q05", METRIC, "5th percentile of the `n` values."),
-    number("q25", METRIC, "25th percentile of the `n` values."),
-    number("q50", METRIC, "Median of the `n` values."),
-    number("q50_low", METRIC, "Lower end of the 95 % interval of the median, from order statistics."),
-    number("q50_high", METRIC, "Upper end of the 95 % interval of the median, from order statistics."),
-    number("q75", METRIC, "75th percentile of the `n` values."),
-    number("q95", METRIC, "95th percentile of the `n` values."),
+    statistic("n", COUNT, "Number of runs with a value; for a setting in several worlds, the number of worlds."),
+    statistic("mean", METRIC, "Mean of the `n` values; if `method` is `jackknife`, the value pooled over all runs."),
+    statistic("sd", [AS_METRIC, "0 and up"], "Standard deviation of the `n` values."),
+    statistic("low", METRIC, "Lower end of the 95 % interval of the mean."),
+    statistic("high", METRIC, "Upper end of the 95 % interval of the mean."),
+    note("method", METHOD_DEFINITION),
+    statistic("q05", METRIC, "5th percentile of the `n` values."),
+    statistic("q25", METRIC, "25th percentile of the `n` values."),
+    statistic("q50", METRIC, "Median of the `n` values."),
+    statistic("q50_low", METRIC, "Lower end of the 95 % interval of the median, from order statistics."),
+    statistic("q50_high", METRIC, "Upper end of the 95 % interval of the median, from order statistics."),
+    statistic("q75", METRIC, "75th percentile of the `n` values."),
+    statistic("q95", METRIC, "95th percentile of the `n` values."),
 ];
 
 /// What a stage did, before its counts.
 pub const OF_STAGES: &[Definition] = &[
     key("kind", TEXT, "Kind of decision."),
     key("stage", TEXT, "Stage of the decision's route."),
-    number("runs", COUNT, "Number of completed runs; every count in the row is a sum over these runs."),
-    number("days_mean", DAYS, "Mean time from the day the stage opened to the day it ended."),
-    number(
+    statistic("runs", COUNT, "Number of completed runs; every count in the row is a sum over these runs."),
+    statistic("days_mean", DAYS, "Mean time from the day the stage opened to the day it ended."),
+    statistic(
         "turned_by_one",
         COUNT,
         "Number of stage outcomes that would have differed if one member other than the proposer had not taken part. \
@@ -128,13 +128,13 @@ pub const OF_STAGES: &[Definition] = &[
         "The group that was most often decisive: without it, the stage outcome would have differed. Ties go to the first \
          group.",
     ),
-    number("turned_by_top_group", COUNT, "Number of stage outcomes in which that group was decisive."),
+    statistic("turned_by_top_group", COUNT, "Number of stage outcomes in which that group was decisive."),
 ];
 
 /// What a setting may come to, whatever the world.
 pub const OF_WORST: &[Definition] = &[
-    number("worst", METRIC, "Mean in the setting's worst world."),
-    number("regret", METRIC, "Maximum regret (Savage): the largest shortfall from the best setting in the same world."),
+    statistic("worst", METRIC, "Mean in the setting's worst world."),
+    statistic("regret", METRIC, "Maximum regret (Savage): the largest shortfall from the best setting in the same world."),
 ];
 
 /// Settings of levers against the baseline, run by run.
@@ -142,25 +142,25 @@ pub const OF_CONTRASTS: &[Definition] = &[
     note("baseline", "The baseline setting of the comparison."),
     METRIC_ID,
     METRIC_UNIT,
-    number(
+    statistic(
         "n",
         COUNT,
         "Number of pairs: replicates or worlds that both settings have. For settings run in different worlds, the \
              size of the smaller sample.",
     ),
-    number("mean_baseline", METRIC, "Mean of the baseline over the pairs."),
-    number("mean", METRIC, "Mean of the setting over the pairs."),
-    number("difference", DELTA, "Mean of the setting minus mean of the baseline."),
-    number(
+    statistic("mean_baseline", METRIC, "Mean of the baseline over the pairs."),
+    statistic("mean", METRIC, "Mean of the setting over the pairs."),
+    statistic("difference", DELTA, "Mean of the setting minus mean of the baseline."),
+    statistic(
         "low",
         DELTA,
         "Lower end of the 95 % interval of the difference: Student's for pairs, Welch's for unpaired samples, \
              Newcombe's for yes/no metrics.",
     ),
-    number("high", DELTA, "Upper end of the 95 % interval of the difference."),
+    statistic("high", DELTA, "Upper end of the 95 % interval of the difference."),
     VARIANCE_RATIO,
-    number("p", SHARE, "Two-sided p value for the hypothesis of no difference."),
-    number("p_holm", SHARE, "The p value with Holm's adjustment over all settings of the metric."),
+    statistic("p", SHARE, "Two-sided p value for the hypothesis of no difference."),
+    statistic("p_holm", SHARE, "The p value with Holm's adjustment over all settings of the metric."),
     note(
         "standing",
         "`best` for the best mean of all settings, `may_be` if not significantly worse, otherwise `behind` (95 % \
@@ -175,17 +175,21 @@ pub const OF_WITHOUT: &[Definition] = &[
     note("b", "`with`: the same replicates with the rule."),
     METRIC_ID,
     METRIC_UNIT,
-    number("n", COUNT, "Number of replicates that have a value both with and without the rule."),
-    number("mean_a", METRIC, "Mean of these replicates without the rule."),
-    number("mean_b", METRIC, "Mean of these replicates with the rule."),
-    number("difference", DELTA, "Mean with the rule minus mean without it."),
-    number("low", DELTA, "Lower end of the 95 % interval of the difference: Student's for pairs, Newcombe's for yes/no metrics."),
-    number("high", DELTA, "Upper end of the 95 % interval of the difference."),
+    statistic("n", COUNT, "Number of replicates that have a value both with and without the rule."),
+    statistic("mean_a", METRIC, "Mean of these replicates without the rule."),
+    statistic("mean_b", METRIC, "Mean of these replicates with the rule."),
+    statistic("difference", DELTA, "Mean with the rule minus mean without it."),
+    statistic(
+        "low",
+        DELTA,
+        "Lower end of the 95 % interval of the difference: Student's for pairs, Newcombe's for yes/no metrics.",
+    ),
+    statistic("high", DELTA, "Upper end of the 95 % interval of the difference."),
     note("method", "Method of the interval: `t` (Student) or `newcombe`."),
     VARIANCE_RATIO,
-    number("p", SHARE, "Two-sided p value for the hypothesis of no difference."),
-    number("p_holm", SHARE, "The p value with Holm's adjustment over all metrics."),
-    number("best_b", SHARE, "Share of the paired replicates that do better with the rule than without it; a tie counts half."),
+    statistic("p", SHARE, "Two-sided p value for the hypothesis of no difference."),
+    statistic("p_holm", SHARE, "The p value with Holm's adjustment over all metrics."),
+    statistic("best_b", SHARE, "Share of the paired replicates that do better with the rule than without it; a tie counts half."),
 ];
 
 /// Boxes that were discovered, a row per limit.
@@ -194,42 +198,42 @@ pub const OF_BOXES: &[Definition] = &[
     note("where", "The condition that defines a case."),
     key("path", TEXT, "Axis that the limit restricts."),
     note("unit", "Unit of the axis."),
-    number("low", ["of the axis", "any"], "Lower bound, inclusive; empty if there is none."),
-    number("high", ["of the axis", "any"], "Upper bound, inclusive; empty if there is none."),
+    statistic("low", ["of the axis", "any"], "Lower bound, inclusive; empty if there is none."),
+    statistic("high", ["of the axis", "any"], "Upper bound, inclusive; empty if there is none."),
     note("values", "For a categorical axis: the values in the box, separated by ` | `."),
-    number(
+    statistic(
         "p",
         SHARE,
         "Probability that an irrelevant limit would make the box as dense: a quasi-p value, or from permuting the \
              points.",
     ),
-    number("density_without", SHARE, "Density of the box without this limit."),
-    number("coverage", SHARE, "Share of cases that are inside the box, not counting cases in earlier boxes."),
-    number("density", SHARE, "Share of the runs inside the box that are cases, among the searched points."),
-    number("mass", SHARE, "Share of all runs that are inside the box."),
-    number("runs", COUNT, "Number of runs inside the box, among the searched points."),
-    number("cases", COUNT, "Number of cases inside the box, among the searched points."),
-    number("p_search", SHARE, "Probability of finding a box this distinct if the outcome depended on no axis."),
-    number("held_runs", COUNT, "Number of runs inside the box, among the held-out points."),
-    number("held_density", SHARE, "Share of the held-out runs inside the box that are cases."),
-    number("held_low", SHARE, "Lower end of the 95 % interval of the held-out density."),
-    number("held_high", SHARE, "Upper end of the 95 % interval of the held-out density."),
-    number("held_coverage", SHARE, "Coverage among the held-out points."),
+    statistic("density_without", SHARE, "Density of the box without this limit."),
+    statistic("coverage", SHARE, "Share of cases that are inside the box, not counting cases in earlier boxes."),
+    statistic("density", SHARE, "Share of the runs inside the box that are cases, among the searched points."),
+    statistic("mass", SHARE, "Share of all runs that are inside the box."),
+    statistic("runs", COUNT, "Number of runs inside the box, among the searched points."),
+    statistic("cases", COUNT, "Number of cases inside the box, among the searched points."),
+    statistic("p_search", SHARE, "Probability of finding a box this distinct if the outcome depended on no axis."),
+    statistic("held_runs", COUNT, "Number of runs inside the box, among the held-out points."),
+    statistic("held_density", SHARE, "Share of the held-out runs inside the box that are cases."),
+    statistic("held_low", SHARE, "Lower end of the 95 % interval of the held-out density."),
+    statistic("held_high", SHARE, "Upper end of the 95 % interval of the held-out density."),
+    statistic("held_coverage", SHARE, "Coverage among the held-out points."),
 ];
 
 /// The ways to boxes, a row per step.
 pub const OF_PEELING: &[Definition] = &[
     key("box", COUNT, "Number of the box, from 1; a peeling trajectory that gave no box comes last."),
     key("step", COUNT, "Number of the peeling step, from 0; at step 0 the box contains everything."),
-    number("coverage", SHARE, "Share of cases that are inside the box, not counting cases in earlier boxes."),
-    number("density", SHARE, "Share of the runs inside the box that are cases."),
-    number("mass", SHARE, "Share of all runs that are inside the box."),
-    number("runs", COUNT, "Number of runs inside the box."),
-    number("cases", COUNT, "Number of cases inside the box."),
-    number("limits", COUNT, "Number of restricted axes."),
-    number("taken", ["0 or 1", "0 or 1"], "Whether this step was chosen as the box."),
-    number("held_coverage", SHARE, "Coverage among the held-out points."),
-    number("held_density", SHARE, "Density among the held-out points."),
+    statistic("coverage", SHARE, "Share of cases that are inside the box, not counting cases in earlier boxes."),
+    statistic("density", SHARE, "Share of the runs inside the box that are cases."),
+    statistic("mass", SHARE, "Share of all runs that are inside the box."),
+    statistic("runs", COUNT, "Number of runs inside the box."),
+    statistic("cases", COUNT, "Number of cases inside the box."),
+    statistic("limits", COUNT, "Number of restricted axes."),
+    statistic("taken", ["0 or 1", "0 or 1"], "Whether this step was chosen as the box."),
+    statistic("held_coverage", SHARE, "Coverage among the held-out points."),
+    statistic("held_density", SHARE, "Density among the held-out points."),
 ];
 
 /// How long it took.
@@ -237,8 +241,8 @@ pub const OF_TIMING: &[Definition] = &[
     key("part", COUNT, "Index of the invocation (the first start or a resumption), from 0."),
     note("started", "Start time, UTC."),
     note("status", "How the invocation ended."),
-    number("wall_seconds", ["seconds", "0 and up"], "Duration of the invocation."),
-    number("threads", COUNT, "Threads used."),
-    number("from", COUNT, "Number of runs already stored at the start."),
-    number("runs", COUNT, "Number of runs that the invocation added."),
+    statistic("wall_seconds", ["seconds", "0 and up"], "Duration of the invocation."),
+    statistic("threads", COUNT, "Threads used."),
+    statistic("from", COUNT, "Number of runs already stored at the start."),
+    statistic("runs", COUNT, "Number of runs that the invocation added."),
 ];

@@ -1,4 +1,4 @@
-//! `columns.csv`: the data dictionary for every table. Metrics come from their registry; other columns are defined in [`fixed`].
+//! `columns.csv`: the data dictionary for every table. Metrics come from their registry; other columns are defined in [`fixed_rows`].
 
 pub(super) mod fixed;
 
@@ -79,56 +79,56 @@ pub fn columns(scenario: &Scenario, raw: bool) -> Vec<u8> {
 pub(crate) fn columns_of_runs(scenario: &Scenario, columns: &[Column], raw: bool) -> Vec<u8> {
     let mut rows = vec![HEADER.map(str::to_owned)];
     for (file, part) in [(RUNS, OF_RUNS), (SERIES, OF_SERIES), (SUMMARY, OF_SUMMARY), (TIMING, OF_TIMING)] {
-        rows.extend(fixed(file, part));
+        rows.extend(fixed_rows(file, part));
     }
     let count = |&(name, definition)| [STAGES, name, COUNT[0], "", definition, COUNT[1], "statistic"].map(str::to_owned);
-    rows.extend(fixed(STAGES, OF_STAGES).chain(StageCounts::COLUMNS.iter().map(count)));
+    rows.extend(fixed_rows(STAGES, OF_STAGES).chain(StageCounts::COLUMNS.iter().map(count)));
     if !scenario.without.is_empty() {
-        rows.extend(fixed(WITHOUT, OF_WITHOUT));
+        rows.extend(fixed_rows(WITHOUT, OF_WITHOUT));
     }
-    rows.extend(columns.iter().map(metric));
+    rows.extend(columns.iter().map(metric_row));
     if raw {
-        rows.extend(courses(columns.iter().filter(|column| column.has_series())));
+        rows.extend(raw_series_rows(columns.iter().filter(|column| column.has_series())));
     }
     table::csv(rows)
 }
 
 /// The columns of the course of every run.
-fn courses<'c>(dated: impl Iterator<Item = &'c Column>) -> impl Iterator<Item = Row> {
+fn raw_series_rows<'c>(dated: impl Iterator<Item = &'c Column>) -> impl Iterator<Item = Row> {
     let at_date = |column: &Column| {
-        let [_, id, unit, direction, definition, range, role] = metric(column);
+        let [_, id, unit, direction, definition, range, role] = metric_row(column);
         [RAW.to_owned(), id, unit, direction, definition + " Value at the reporting date.", range, role]
     };
-    fixed(RAW, OF_RAW).chain(dated.map(at_date).collect::<Vec<Row>>())
+    fixed_rows(RAW, OF_RAW).chain(dated.map(at_date).collect::<Vec<Row>>())
 }
 
-fn fixed(file: &'static str, columns: &'static [Definition]) -> impl Iterator<Item = Row> {
+fn fixed_rows(file: &'static str, columns: &'static [Definition]) -> impl Iterator<Item = Row> {
     columns.iter().map(move |Definition { name, role, unit, range, definition }| {
         [file, name, unit, "", definition, range, role].map(str::to_owned)
     })
 }
 
-fn metric(column: &Column) -> Row {
+fn metric_row(column: &Column) -> Row {
     let (unit, range) = (unit(column.unit), range(column.unit));
     [RUNS, &column.id, unit, direction(column.better), &column.definition, range, "metric"].map(str::to_owned)
 }
 
 /// The table for a sweep: its rows, summaries and series have a column per axis; `raw` as for [`columns`].
 pub fn columns_of_sweep(plan: &Plan, raw: bool) -> Vec<u8> {
-    let mut rows = vec![HEADER.map(str::to_owned), point(POINTS)];
-    rows.extend(axes(plan, POINTS, |_| true));
+    let mut rows = vec![HEADER.map(str::to_owned), point_row(POINTS)];
+    rows.extend(axis_rows(plan, POINTS, |_| true));
     if plan.has_seeds() {
         const OF_WORLD: &str =
             "Seed of the world: points with the same seed use common random numbers. `run --seed` reproduces its rows.";
         rows.push([POINTS, SEED, "", "", OF_WORLD, "whole, 0 and up", "dice"].map(str::to_owned));
     }
-    rows.extend(fixed(RUNS, OF_RUNS));
-    rows.extend(axes(plan, RUNS, |_| true));
+    rows.extend(fixed_rows(RUNS, OF_RUNS));
+    rows.extend(axis_rows(plan, RUNS, |_| true));
     let series = (!plan.dated.is_empty()).then_some((SERIES, OF_SERIES));
     for (file, part) in std::iter::once((SUMMARY, OF_SUMMARY)).chain(series) {
-        rows.push(point(file));
-        rows.extend(axes(plan, file, |_| true));
-        rows.extend(fixed(file, part));
+        rows.push(point_row(file));
+        rows.extend(axis_rows(plan, file, |_| true));
+        rows.extend(fixed_rows(file, part));
     }
     if !plan.rows_are_points() {
         rows.push(["design.csv", "row", "count", "", "Row of the design, from 0.", "whole, 0 and up", "key"].map(str::to_owned));
@@ -136,34 +136,34 @@ pub fn columns_of_sweep(plan: &Plan, raw: bool) -> Vec<u8> {
         rows.push(["design.csv", "point", "", "", of_row, "text", "key"].map(str::to_owned));
     }
     for (file, part, more) in [(SETTINGS, OF_SUMMARY, OF_WORST), (CONTRASTS, OF_CONTRASTS, &[])] {
-        rows.extend(axes(plan, file, |axis| axis.role == Role::Lever));
-        rows.extend(fixed(file, part).chain(fixed(file, more)));
+        rows.extend(axis_rows(plan, file, |axis| axis.role == Role::Lever));
+        rows.extend(fixed_rows(file, part).chain(fixed_rows(file, more)));
     }
     for (file, part) in [("boxes.csv", OF_BOXES), ("peeling.csv", OF_PEELING), (TIMING, OF_TIMING)] {
-        rows.extend(fixed(file, part));
+        rows.extend(fixed_rows(file, part));
     }
-    rows.extend(plan.columns.iter().map(metric));
+    rows.extend(plan.columns.iter().map(metric_row));
     if raw && !plan.dated.is_empty() {
-        rows.extend(courses(plan.dated.iter().map(|&column| &plan.columns[column])));
+        rows.extend(raw_series_rows(plan.dated.iter().map(|&column| &plan.columns[column])));
     }
     table::csv(rows)
 }
 
-fn point(file: &str) -> Row {
+fn point_row(file: &str) -> Row {
     const POINT: &str =
         "First digits of the hash of the scenario at the point with its seed: the same point has the same id everywhere.";
     [file, "point", "", "", POINT, "text", "key"].map(str::to_owned)
 }
 
 /// The axes of a table, each with what its values are.
-fn axes(plan: &Plan, file: &str, wanted: impl Fn(&AxisHead) -> bool) -> Vec<Row> {
+fn axis_rows(plan: &Plan, file: &str, wanted: impl Fn(&AxisHead) -> bool) -> Vec<Row> {
     let row = |(place, axis): (usize, &AxisHead)| {
         let mut seen = BTreeSet::new();
         let values = plan.points.iter().map(|point| point.values[place].as_str());
-        let values: Vec<&str> = values.filter(|value| seen.insert(*value)).take(LISTED + 1).collect();
+        let values: Vec<&str> = values.filter(|value| seen.insert(*value)).take(MAX_LISTED_VALUES + 1).collect();
         let numbers: Option<Vec<(Scale, f64)>> = plan.points.iter().map(|point| quantity(&point.values[place])).collect();
-        let (unit, range) = span(&values, numbers.as_deref());
-        let guard = if values.iter().any(|value| guarded(value) != *value) { GUARD } else { "" };
+        let (unit, range) = unit_and_range(&values, numbers.as_deref());
+        let guard = if values.iter().any(|value| guarded(value) != *value) { FORMULA_GUARD_NOTE } else { "" };
         let definition = format!("{}: the value at this path of the scenario.{guard}", axis.role.word());
         [file, &axis.path, unit, "", &definition, &range, axis.role.word()].map(str::to_owned)
     };
@@ -171,19 +171,19 @@ fn axes(plan: &Plan, file: &str, wanted: impl Fn(&AxisHead) -> bool) -> Vec<Row>
 }
 
 /// What is said where a text is not as it was.
-const GUARD: &str = " An apostrophe before `=`, `+`, `-` or `@` is not part of the value: it stops spreadsheets from \
+const FORMULA_GUARD_NOTE: &str = " An apostrophe before `=`, `+`, `-` or `@` is not part of the value: it stops spreadsheets from \
      treating it as a formula.";
 
 /// Values of an axis that are listed one by one.
-const LISTED: usize = 12;
+const MAX_LISTED_VALUES: usize = 12;
 
 /// Unit and range of an axis.
-fn span(values: &[&str], numbers: Option<&[(Scale, f64)]>) -> (&'static str, String) {
+fn unit_and_range(values: &[&str], numbers: Option<&[(Scale, f64)]>) -> (&'static str, String) {
     let Some(numbers) = numbers else {
-        return ("", if values.len() > LISTED { "text".to_owned() } else { values.join(" | ") });
+        return ("", if values.len() > MAX_LISTED_VALUES { "text".to_owned() } else { values.join(" | ") });
     };
     let unit = numbers.first().map_or("", |(scale, _)| scale.word());
-    if values.len() <= LISTED {
+    if values.len() <= MAX_LISTED_VALUES {
         return (unit, values.join(" | "));
     }
     let low = numbers.iter().map(|(_, number)| *number).fold(f64::INFINITY, f64::min);
@@ -217,7 +217,7 @@ mod tests {
     fn an_axis_says_its_unit_and_its_values() {
         let read = |values: &[&'static str]| {
             let numbers: Option<Vec<(Scale, f64)>> = values.iter().map(|value| quantity(value)).collect();
-            span(values, numbers.as_deref())
+            unit_and_range(values, numbers.as_deref())
         };
         assert_eq!(read(&["24 hours", "7 days"]), ("days", "24 hours | 7 days".to_owned()));
         assert_eq!(read(&["none", "2%"]), ("", "none | 2%".to_owned()));

@@ -11,7 +11,7 @@ use folkmoot_base::dice::{Dice, Key, Purpose};
 
 pub use latin_hypercube::latin_hypercube;
 pub use morris::morris;
-pub use sobol::{DIMENSIONS, saltelli, sobol};
+pub use sobol::{MAX_SOBOL_DIMENSIONS, saltelli, sobol};
 
 /// One number per axis, strictly between 0 and 1.
 pub type Sample = Vec<f64>;

@@ -22,16 +22,16 @@ pub fn morris(walks: usize, source: &Source) -> Vec<Sample> {
             source.keys().map(|key| ((draw("level", key) * LEVELS as f64) as usize).min(LEVELS - 1)).collect();
         let mut order: Vec<(f64, usize)> = source.keys().map(|key| draw("order", key)).zip(0..).collect();
         order.sort_by(|a, b| a.0.total_cmp(&b.0));
-        samples.push(middles(&levels));
+        samples.push(level_midpoints(&levels));
         for (_, axis) in order {
             levels[axis] = if levels[axis] < jump { levels[axis] + jump } else { levels[axis] - jump };
-            samples.push(middles(&levels));
+            samples.push(level_midpoints(&levels));
         }
     }
     samples
 }
 
-fn middles(levels: &[usize]) -> Sample {
+fn level_midpoints(levels: &[usize]) -> Sample {
     levels.iter().map(|&level| (level as f64 + 0.5) / LEVELS as f64).collect()
 }
 

@@ -5,7 +5,7 @@ use super::{Sample, Source};
 use folkmoot_base::dice::{Key, Purpose};
 
 /// Axes that the table of directions reaches.
-pub const DIMENSIONS: usize = 40;
+pub const MAX_SOBOL_DIMENSIONS: usize = 40;
 
 /// Bits of a coordinate.
 const BITS: usize = 32;
@@ -14,7 +14,7 @@ const BITS: usize = 32;
 ///
 /// # Source
 /// Joe and Kuo, "Constructing Sobol sequences with better two-dimensional projections" (2008), `new-joe-kuo-6.21201`.
-const DIRECTIONS: [(u32, &[u32]); DIMENSIONS - 1] = [
+const DIRECTIONS: [(u32, &[u32]); MAX_SOBOL_DIMENSIONS - 1] = [
     (0, &[1]),
     (1, &[1, 3]),
     (1, &[1, 3, 1]),
@@ -59,30 +59,30 @@ const DIRECTIONS: [(u32, &[u32]); DIMENSIONS - 1] = [
 /// `n` scrambled Sobol' points, `n` a power of two for their full evenness.
 ///
 /// # Panics
-/// For more than [`DIMENSIONS`] axes.
+/// For more than [`MAX_SOBOL_DIMENSIONS`] axes.
 ///
 /// # Source
 /// Sobol' (1967); Owen's nested uniform scrambling, "Randomly permuted (t,m,s)-nets and (t,s)-sequences" (1995).
 pub fn sobol(n: usize, source: &Source) -> Vec<Sample> {
     let keys: Vec<Key> = source.keys().collect();
-    scrambled(n, &keys, source)
+    scrambled_points(n, &keys, source)
 }
 
 /// Saltelli's design: for each of `n` base samples `A`, then `A` with one axis after the other from `B`, then `B`.
 ///
 /// # Panics
-/// For more than half of [`DIMENSIONS`] axes.
+/// For more than half of [`MAX_SOBOL_DIMENSIONS`] axes.
 ///
 /// # Source
 /// Saltelli et al., "Variance based sensitivity analysis of model output" (2010).
 pub fn saltelli(n: usize, source: &Source) -> Vec<Sample> {
     let axes = source.paths.len();
     let keys: Vec<Key> = source.keys().chain(source.keys().map(|key| key.nth(1))).collect();
-    scrambled(n, &keys, source).iter().flat_map(|both| block(both, axes)).collect()
+    scrambled_points(n, &keys, source).iter().flat_map(|both| saltelli_block(both, axes)).collect()
 }
 
 /// The rows that a point of twice as many axes gives.
-fn block(both: &[f64], axes: usize) -> Vec<Sample> {
+fn saltelli_block(both: &[f64], axes: usize) -> Vec<Sample> {
     let (a, b) = both.split_at(axes);
     let mixed = (0..axes).map(|axis| {
         let mut mixed = a.to_vec();
@@ -92,7 +92,7 @@ fn block(both: &[f64], axes: usize) -> Vec<Sample> {
     std::iter::once(a.to_vec()).chain(mixed).chain([b.to_vec()]).collect()
 }
 
-fn scrambled(n: usize, keys: &[Key], source: &Source) -> Vec<Sample> {
+fn scrambled_points(n: usize, keys: &[Key], source: &Source) -> Vec<Sample> {
     let dice = source.dice();
     let mut samples = vec![Vec::with_capacity(keys.len()); n];
     for (dimension, key) in keys.iter().enumerate() {
@@ -100,7 +100,7 @@ fn scrambled(n: usize, keys: &[Key], source: &Source) -> Vec<Sample> {
         let scramble = Key(place.to_bits());
         let directions = directions(dimension);
         for (idx, sample) in samples.iter_mut().enumerate() {
-            let bits = nested(coordinate(idx as u64, &directions), scramble);
+            let bits = owen_scramble(coordinate(idx as u64, &directions), scramble);
             sample.push((f64::from(bits) + 0.5) / 4_294_967_296.0);
         }
     }
@@ -109,7 +109,7 @@ fn scrambled(n: usize, keys: &[Key], source: &Source) -> Vec<Sample> {
 
 /// The directions of an axis, highest bit first.
 fn directions(dimension: usize) -> [u32; BITS] {
-    assert!(dimension < DIMENSIONS, "the table of directions has {DIMENSIONS} axes");
+    assert!(dimension < MAX_SOBOL_DIMENSIONS, "the table of directions has {MAX_SOBOL_DIMENSIONS} axes");
     if dimension == 0 {
         return std::array::from_fn(|bit| 1 << (BITS - 1 - bit));
     }
@@ -135,7 +135,7 @@ fn coordinate(idx: u64, directions: &[u32; BITS]) -> u32 {
 }
 
 /// Turns each bit by a coin that depends on all bits above it.
-fn nested(bits: u32, scramble: Key) -> u32 {
+fn owen_scramble(bits: u32, scramble: Key) -> u32 {
     (0..BITS).fold(0, |made, bit| {
         let below = BITS - 1 - bit;
         let above = u64::from(bits) >> below >> 1;
@@ -170,12 +170,12 @@ mod tests {
 
     #[test]
     fn every_slice_of_every_axis_holds_one_point_scrambled_or_not() {
-        for axis in 0..DIMENSIONS {
+        for axis in 0..MAX_SOBOL_DIMENSIONS {
             let directions = directions(axis);
             for scramble in [None, Some(Key(9))] {
                 let mut slices: Vec<u32> = (0..256)
                     .map(|idx| coordinate(idx, &directions))
-                    .map(|bits| scramble.map_or(bits, |key| nested(bits, key)) >> 24)
+                    .map(|bits| scramble.map_or(bits, |key| owen_scramble(bits, key)) >> 24)
                     .collect();
                 slices.sort_unstable();
                 assert_eq!(slices, (0..256).collect::<Vec<u32>>(), "axis {axis}");
@@ -204,7 +204,7 @@ mod tests {
             let of = |point: u64| {
                 let gray = point ^ (point >> 1);
                 let place = |dimension| f64::from(coordinate(gray, &directions(dimension))) / 4_294_967_296.0 * 8.0;
-                block(&(0..2 * axes).map(place).collect::<Vec<f64>>(), axes)
+                saltelli_block(&(0..2 * axes).map(place).collect::<Vec<f64>>(), axes)
             };
             let digits = |row: Vec<f64>| row.iter().fold(0, |number, place| 10 * number + *place as u32);
             (0..n).flat_map(of).map(digits).collect::<Vec<u32>>()

@@ -13,17 +13,17 @@ impl Settings {
         &self,
         values: &impl Values,
         setting: usize,
-        beside: Option<Stray>,
+        beside: Option<StandardError>,
         kind: Kind,
     ) -> (Option<Summary>, Vec<f64>) {
         let units = self.by_unit(values, setting);
         let mut sorted: Vec<f64> = units.iter().map(|(_, value)| *value).collect();
         let mut summary = Summary::and_sort(&mut sorted, kind, LEVEL);
-        let common = if self.over == Over::Listed { Stray::of_strata(&strata(&units, |value| *value)) } else { None };
+        let common = if self.over == Over::Listed { StandardError::of_strata(&strata(&units, |value| *value)) } else { None };
         if let Some((summary, (mean, error))) = summary.as_mut().zip(common) {
             summary.put(mean, error, kind, LEVEL);
         }
-        let shared = self.of_worlds(values, &[setting]).into_iter().chain(beside).reduce(Stray::and);
+        let shared = self.of_worlds(values, &[setting]).into_iter().chain(beside).reduce(StandardError::and);
         if let Some((summary, shared)) = summary.as_mut().zip(shared) {
             summary.stray(shared, kind, LEVEL);
         }
@@ -37,15 +37,15 @@ impl Settings {
 
     /// The same with the number of each world or replicate.
     pub fn by_unit(&self, values: &impl Values, setting: usize) -> Vec<(u64, f64)> {
-        self.over_each(self.over, values, setting)
+        self.means_over(self.over, values, setting)
     }
 
     /// The mean of a setting in each world, with the number of the world.
     pub fn by_world(&self, values: &impl Values, setting: usize) -> Vec<(u64, f64)> {
-        self.over_each(Over::Worlds, values, setting)
+        self.means_over(Over::Worlds, values, setting)
     }
 
-    fn over_each(&self, over: Over, values: &impl Values, setting: usize) -> Vec<(u64, f64)> {
+    fn means_over(&self, over: Over, values: &impl Values, setting: usize) -> Vec<(u64, f64)> {
         if let (Over::Runs, [only]) = (over, self.places[setting].as_slice()) {
             return values.of(only.point).collect();
         }
@@ -54,12 +54,12 @@ impl Settings {
             let unit = unit(over, *place);
             all.extend(values.of(place.point).map(|(replicate, value)| (unit(replicate), [value])));
         }
-        means(all).into_iter().map(|(unit, [mean])| (unit, mean)).collect()
+        means_by_unit(all).into_iter().map(|(unit, [mean])| (unit, mean)).collect()
     }
 
     /// Whether settings are compared run by run, and not as groups.
     pub fn are_paired(&self) -> bool {
-        self.over != Over::Draws && self.places.iter().skip(1).any(|other| !common(&self.places[0], other).is_empty())
+        self.over != Over::Draws && self.places.iter().skip(1).any(|other| !matched_points(&self.places[0], other).is_empty())
     }
 
     /// The second setting less the first: over the runs that both have, or as groups. `None` without such runs.
@@ -71,8 +71,8 @@ impl Settings {
         }
         // Means over a single run are as whole as the run.
         let are_yes_no = |a: &[f64], b: &[f64]| yes_no && are_yes_no(a) && are_yes_no(b);
-        let common = common(&self.places[a], &self.places[b]);
-        if self.over != Over::Draws && common.is_empty() && !self.beside_alike([a, b]) {
+        let common = matched_points(&self.places[a], &self.places[b]);
+        if self.over != Over::Draws && common.is_empty() && !self.share_other_levers([a, b]) {
             return None;
         }
         if self.over == Over::Draws || common.is_empty() {
@@ -93,10 +93,10 @@ impl Settings {
                 }
             }
         }
-        let pairs = if self.over == Over::Listed || self.are_means() { means(pairs) } else { pairs };
+        let pairs = if self.over == Over::Listed || self.are_means() { means_by_unit(pairs) } else { pairs };
         let (a, b): (Vec<f64>, Vec<f64>) = pairs.iter().map(|(_, [a, b])| (a, b)).unzip();
         if self.over == Over::Listed {
-            let of = |part: fn(&[f64; 2]) -> f64| Stray::of_strata(&strata(&pairs, part));
+            let of = |part: fn(&[f64; 2]) -> f64| StandardError::of_strata(&strata(&pairs, part));
             let ((difference, error), (a_mean, _), (b_mean, _)) = (of(|[a, b]| b - a)?, of(|[a, _]| *a)?, of(|[_, b]| *b)?);
             return Some(Paired { a: a_mean, b: b_mean, difference, ..paired(&a, &b, LEVEL)? }.straying(error, LEVEL));
         }
@@ -104,8 +104,8 @@ impl Settings {
     }
 
     /// Whether two settings met the same values of all other levers.
-    fn beside_alike(&self, settings: [usize; 2]) -> bool {
-        let [a, b] = settings.map(|setting| distinct(&self.places[setting], |place| place.beside));
+    fn share_other_levers(&self, settings: [usize; 2]) -> bool {
+        let [a, b] = settings.map(|setting| distinct_indices(&self.places[setting], |place| place.beside));
         a == b
     }
 
@@ -128,8 +128,8 @@ impl Settings {
 
     /// How far the mean of a setting, or the difference of two, strays with the worlds that all draws of the other levers met; `None`
     /// where each draw is a world of its own, and where draws are not what counts.
-    pub fn of_worlds(&self, values: &impl Values, settings: &[usize]) -> Option<Stray> {
-        let is_shared = |places: &Vec<Place>| distinct(places, |place| place.world).len() < places.len();
+    pub fn of_worlds(&self, values: &impl Values, settings: &[usize]) -> Option<StandardError> {
+        let is_shared = |places: &Vec<PointPosition>| distinct_indices(places, |place| place.world).len() < places.len();
         if self.over != Over::Draws || self.n_worlds < 2 || !settings.iter().all(|&setting| is_shared(&self.places[setting])) {
             return None;
         }
@@ -140,6 +140,6 @@ impl Settings {
             }
         }
         let whole = worlds.values().filter(|means| means.len() == settings.len());
-        Stray::of_mean(&whole.map(|means| means.iter().sum()).collect::<Vec<f64>>())
+        StandardError::of_mean(&whole.map(|means| means.iter().sum()).collect::<Vec<f64>>())
     }
 }
