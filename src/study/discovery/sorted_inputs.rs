@@ -9,11 +9,7 @@ impl Ranks {
     /// Sorts the points of each input once.
     pub fn of(cases: &Cases) -> Ranks {
         let sorted = |values: &InputValues| match values {
-            InputValues::Numbers(numbers) => {
-                let mut order: Vec<usize> = (0..numbers.len()).collect();
-                order.sort_by(|&a, &b| numbers[a].total_cmp(&numbers[b]).then(a.cmp(&b)));
-                order
-            }
+            InputValues::Numbers(numbers) => super::cases::argsort(numbers),
             InputValues::Classes { .. } => Vec::new(),
         };
         Ranks(cases.inputs.iter().map(|input| sorted(&input.values)).collect())

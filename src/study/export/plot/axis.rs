@@ -102,13 +102,6 @@ impl Scale {
     }
 }
 
-/// Round numbers from `low` to `high`, and their labels; about `most` of them. 0 need not be among them.
-pub fn round_within(low: f64, high: f64, most: u32) -> Vec<(f64, String)> {
-    let step = Scale::to(high - low, most).step;
-    let places = decimals(step);
-    multiples(low, high, step).map(|value| (value, number::with_places(value, places))).collect()
-}
-
 /// Multiples of a step from `low` to `high`.
 fn multiples(low: f64, high: f64, step: f64) -> impl Iterator<Item = f64> {
     let (first, last) = ((low / step - 1e-9).ceil(), (high / step + 1e-9).floor());
@@ -143,7 +136,18 @@ impl Reach {
 
     /// Round numbers within it and their labels.
     pub fn ticks(&self, most: u32) -> Vec<(f64, String)> {
-        round_within(self.low, self.high, most)
+        let step = Scale::to(self.high - self.low, most).step;
+        let places = decimals(step);
+        multiples(self.low, self.high, step).map(|value| (value, number::with_places(value, places))).collect()
+    }
+
+    /// Draws a vertical grid line at each tick, with its label and `unit` below the frame.
+    pub fn draw_x_grid(&self, canvas: &mut Canvas, frame: Frame, ticks: impl IntoIterator<Item = (f64, String)>, unit: &str) {
+        for (value, label) in ticks {
+            let x = self.at(value, frame.left, frame.right);
+            canvas.line(&[(x, frame.top), (x, frame.bottom)], THIN, GRID);
+            canvas.text(&format!("{label}{unit}"), (x, frame.bottom + 6.0), Anchor::Middle, NOTE);
+        }
     }
 }
 
@@ -194,7 +198,8 @@ mod tests {
 
     #[test]
     fn round_numbers_lie_within_a_range_far_from_zero() {
-        let labels = |low, high| round_within(low, high, 5).into_iter().map(|(_, label)| label).collect::<Vec<String>>();
+        let labels =
+            |low, high| Reach { low: low, high: high }.ticks(5).into_iter().map(|(_, label)| label).collect::<Vec<String>>();
         assert_eq!(labels(1003.0, 1098.0), ["1\u{a0}020", "1\u{a0}040", "1\u{a0}060", "1\u{a0}080"]);
         assert_eq!(labels(-0.3, 0.55), ["\u{2212}0.2", "0.0", "0.2", "0.4"]);
         assert_eq!(labels(0.2, 0.8), ["0.2", "0.4", "0.6", "0.8"]);

@@ -72,10 +72,7 @@ pub fn sheet(size: (f64, f64), title: &str, text: &str, draw: impl FnOnce(&mut C
     canvas.note(presented);
     let wrong = canvas.wrong.take();
     drop(canvas);
-    match wrong {
-        Some(what) => Err(Error::Picture(what)),
-        None => Ok(scaled_down(&svg, size, units, title, text)),
-    }
+    wrong.map_or_else(|| Ok(scaled_down(&svg, size, units, title, text)), |what| Err(Error::Picture(what)))
 }
 
 /// Gives the SVG its printed size and its words for a screen reader.
@@ -83,11 +80,7 @@ fn scaled_down(svg: &str, size: (f64, f64), units: (u32, u32), title: &str, text
     let old = format!("width=\"{}\" height=\"{}\"", units.0, units.1);
     let new = format!("role=\"img\" width=\"{}\" height=\"{}\"", size.0, size.1);
     let words = format!("<title>{}</title>\n<desc>{}</desc>\n", escaped(title), escaped(text));
-    let sized = svg.replacen(&old, &new, 1);
-    match sized.split_once(">\n") {
-        Some((head, rest)) => format!("{head}>\n{words}{rest}"),
-        None => sized,
-    }
+    svg.replacen(&old, &new, 1).replacen(">\n", &format!(">\n{words}"), 1)
 }
 
 fn escaped(text: &str) -> String {
@@ -159,8 +152,13 @@ impl Canvas<'_> {
 
     /// Lines of text from the left margin on, the first of them at `top`.
     pub fn lines(&mut self, lines: &[String], top: f64, look: Type) {
+        self.lines_at(lines, (MARGIN, top), Anchor::Left, look);
+    }
+
+    /// Writes lines of text one below the other, the first anchored at `at`.
+    pub fn lines_at(&mut self, lines: &[String], at: (f64, f64), anchor: Anchor, look: Type) {
         for (idx, line) in lines.iter().enumerate() {
-            self.text(line, (MARGIN, top + idx as f64 * look.size * LEADING), Anchor::Left, look);
+            self.text(line, (at.0, at.1 + idx as f64 * look.size * LEADING), anchor, look);
         }
     }
 

@@ -55,10 +55,8 @@ fn rows(canvas: &mut Canvas, rows: &[Effect], top: f64, bottom: f64) {
     let (left, right) = (MARGIN + widest(|row| &row.name) + 18.0, WIDTH - MARGIN - widest(|row| &row.words) - 18.0);
     let middle = (left + right) / 2.0;
     let at = |deviations: f64| middle + deviations.clamp(-REACH, REACH) / REACH * (right - left) / 2.0;
-    for step in 1..=REACH as i32 {
-        [-step, step]
-            .iter()
-            .for_each(|step| canvas.line(&[(at(f64::from(*step)), top), (at(f64::from(*step)), bottom)], THIN, GRID));
+    for x in (1..=REACH as i32).flat_map(|step| [-step, step]).map(|step| at(f64::from(step))) {
+        canvas.line(&[(x, top), (x, bottom)], THIN, GRID);
     }
     canvas.line(&[(middle, top), (middle, bottom)], THIN, GREY);
     for (idx, row) in rows.iter().enumerate() {

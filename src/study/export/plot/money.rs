@@ -94,10 +94,7 @@ fn totals<'s>(story: &'s Story) -> Vec<Amount<'s>> {
 
 /// The words beside the panel, the lines first: where they meet an area that is nothing they stand above it.
 fn texts(areas: &[Amount], totals: &[Amount], sign: &str) -> Vec<String> {
-    let text = |one: &Amount| match end(one) {
-        Some(value) => format!("{} {sign}{}", one.label, amount(value)),
-        None => one.label.to_owned(),
-    };
+    let text = |one: &Amount| end(one).map_or(one.label.to_owned(), |value| format!("{} {sign}{}", one.label, amount(value)));
     totals.iter().chain(areas).map(text).collect()
 }
 
@@ -145,8 +142,7 @@ fn edges(areas: &[Amount]) -> Vec<Vec<(f64, Option<f64>)>> {
         let amounts = area.dates.iter().map(|date| date.mean).chain(std::iter::repeat(None));
         let above =
             below.iter().zip(amounts).map(|(&(day, level), more)| (day, level.zip(more).map(|(level, more)| level + more)));
-        let above = above.collect();
-        edges.push(above);
+        edges.push(above.collect());
     }
     edges
 }

@@ -99,9 +99,7 @@ pub fn reason<'w, 'd>(mut all: impl Iterator<Item = &'d [Date]>, why: &'w str) -
 /// The last day on which any of these has a place, if one has a value at all.
 pub fn last_day<'d>(all: impl Iterator<Item = &'d [Date]> + Clone) -> Option<f64> {
     let some = all.clone().flatten().any(|date| date.mean.is_some());
-    all.filter_map(|dates| dates.last())
-        .map(|date| date.day)
-        .fold(None, |most: Option<f64>, day| Some(most.map_or(day, |most| most.max(day))).filter(|_| some))
+    all.filter_map(|dates| dates.last()).map(|date| date.day).reduce(f64::max).filter(|_| some)
 }
 
 #[cfg(test)]

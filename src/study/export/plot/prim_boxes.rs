@@ -147,11 +147,8 @@ fn plane(canvas: &mut Canvas, room: Frame, sides: &[Side; 2], spots: &[Spot]) {
     let along = rulers[0].ticks();
     let words: Vec<&str> = along.iter().map(|(_, label)| label.as_str()).collect();
     let most = (frame.right - frame.left) / words.len().max(1) as f64 - 6.0;
-    for ((value, _), label) in along.iter().zip(shortened(&words, most.max(30.0), NOTE)) {
-        let x = rulers[0].reach.at(*value, frame.left, frame.right);
-        canvas.line(&[(x, frame.top), (x, frame.bottom)], THIN, GRID);
-        canvas.text(&label, (x, frame.bottom + 6.0), Anchor::Middle, NOTE);
-    }
+    let ticks = along.iter().map(|(value, _)| *value).zip(shortened(&words, most.max(30.0), NOTE));
+    rulers[0].reach.draw_x_grid(canvas, frame, ticks, "");
     canvas.text(&sides[1].name, (frame.left, frame.top - 17.0), Anchor::Left, NOTE);
     canvas.text(&sides[0].name, ((frame.left + frame.right) / 2.0, frame.bottom + 22.0), Anchor::Middle, NOTE);
     let ((x0, x1), (y0, y1)) = (rulers[0].region(), rulers[1].region());

@@ -10,7 +10,7 @@
 
 use super::canvas::{Anchor, Canvas, height_of, wrapped};
 use super::general_page;
-use super::style::{BLUE, GREEN, GREY, LEADING, LineStyle, MARGIN, RED, STRONG, THIN, Type, WHITE, WIDTH, WORD};
+use super::style::{BLUE, GREEN, GREY, LineStyle, MARGIN, RED, STRONG, THIN, Type, WHITE, WIDTH, WORD};
 use crate::error::Error;
 use crate::export::Picture;
 use folkmoot_model::story::constitution::{Arrow, Destination, Flowchart};
@@ -100,13 +100,13 @@ fn boxes(canvas: &mut Canvas, tiles: &[Tile], from: f64) {
         canvas.fill_box(corner, opposite, ground);
         canvas.outline(corner, opposite, THIN, ink);
         let top = (corner.1 + opposite.1 - height_of(&tile.title, STRONG) - height_of(&tile.text, WORD)) / 2.0 + 3.0;
-        write(canvas, &tile.title, (MIDDLE, top), Anchor::Middle, look);
-        write(canvas, &tile.text, (MIDDLE, top + height_of(&tile.title, STRONG)), Anchor::Middle, WORD);
+        canvas.lines_at(&tile.title, (MIDDLE, top), Anchor::Middle, look);
+        canvas.lines_at(&tile.text, (MIDDLE, top + height_of(&tile.title, STRONG)), Anchor::Middle, WORD);
         if let Some(label) = &tile.down {
             let tip = from + tiles[idx + 1].top;
             canvas.line(&[(MIDDLE, opposite.1), (MIDDLE, tip - PAD)], STROKE, BLUE);
             canvas.fill(&[(MIDDLE, tip), (MIDDLE - 3.5, tip - PAD), (MIDDLE + 3.5, tip - PAD)], BLUE);
-            write(canvas, label, (MIDDLE + PAD, opposite.1 + PAD + 1.0), Anchor::Left, WORD);
+            canvas.lines_at(label, (MIDDLE + PAD, opposite.1 + PAD + 1.0), Anchor::Left, WORD);
         }
     }
 }
@@ -117,7 +117,7 @@ fn rails(canvas: &mut Canvas, tiles: &[Tile], from: f64, side: usize) {
     let at = |away: f64, height: f64| (MIDDLE + out * (HALF + away), from + height);
     let arrows = || tiles.iter().flat_map(|tile| &tile.sides[side]);
     for (arrow, label, line) in arrows() {
-        write(canvas, label, at(PAD, line - height_of(label, WORD) + 1.0), anchor, WORD);
+        canvas.lines_at(label, at(PAD, line - height_of(label, WORD) + 1.0), anchor, WORD);
         if matches!(arrow.to, Destination::End(_)) {
             canvas.dashed(&[at(0.0, *line), at(LABELS[side] + PAD, *line)], STROKE, look);
             canvas.line(&[at(LABELS[side] + PAD, line - 4.0), at(LABELS[side] + PAD, line + 4.0)], 2.0 * STROKE, look.ink);
@@ -150,11 +150,5 @@ fn rails(canvas: &mut Canvas, tiles: &[Tile], from: f64, side: usize) {
             }
         }
         canvas.fill(&[at(0.0, entry), at(PAD, entry - 3.5), at(PAD, entry + 3.5)], look.ink);
-    }
-}
-
-fn write(canvas: &mut Canvas, lines: &[String], at: (f64, f64), anchor: Anchor, look: Type) {
-    for (idx, line) in lines.iter().enumerate() {
-        canvas.text(line, (at.0, at.1 + idx as f64 * look.size * LEADING), anchor, look);
     }
 }

@@ -72,10 +72,9 @@ pub fn draw(canvas: &mut Canvas, frame: Frame, course: &Curve, look: &CurveStyle
     for (value, text) in shown.ticks(if look.small { 4 } else { 5 }) {
         let y = shown.at(value, frame.bottom, frame.top);
         canvas.line(&[(frame.left, y), (frame.right, y)], THIN, GRID);
-        if !look.numbered {
-            continue;
+        if look.numbered {
+            canvas.text(&format!("{text}{suffix}"), (frame.left - 6.0, y - SMALL * 0.55), Anchor::Right, NOTE);
         }
-        canvas.text(&format!("{text}{suffix}"), (frame.left - 6.0, y - SMALL * 0.55), Anchor::Right, NOTE);
     }
     canvas.line(&[(frame.left, frame.bottom), (frame.right, frame.bottom)], THIN, GREY);
     places(canvas, frame, course, along);

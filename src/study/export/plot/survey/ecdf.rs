@@ -64,11 +64,7 @@ fn one(canvas: &mut Canvas, room: Frame, survey: &Survey, seen: &Response) {
         canvas.line(&[(frame.left, y), (frame.right, y)], THIN, GRID);
         canvas.text(&format!("{text} %"), (frame.left - 6.0, y - SMALL * 0.55), Anchor::Right, NOTE);
     }
-    for (value, text) in reach.ticks(8) {
-        let x = reach.at(value, frame.left, frame.right);
-        canvas.line(&[(x, frame.top), (x, frame.bottom)], THIN, GRID);
-        canvas.text(&format!("{text}{}", short_unit(seen.measure.unit)), (x, frame.bottom + 6.0), Anchor::Middle, NOTE);
-    }
+    reach.draw_x_grid(canvas, frame, reach.ticks(8), short_unit(seen.measure.unit));
     canvas.text(&heading(seen), ((frame.left + frame.right) / 2.0, frame.bottom + 22.0), Anchor::Middle, NOTE);
     let mut ends = Vec::new();
     for ((runs, look), name) in seen.runs.iter().zip(LOOKS).zip(&names) {
@@ -132,13 +128,8 @@ fn title(survey: &Survey, metrics: &[&Response]) -> String {
 
 fn steps(sorted: &[f64], place: &impl Fn(f64, f64) -> (f64, f64), right: f64) -> Vec<(f64, f64)> {
     let n = sorted.len().max(1) as f64;
-    let mut line = Vec::with_capacity(2 * sorted.len() + 1);
-    for (idx, value) in sorted.iter().enumerate() {
-        line.push(place(*value, idx as f64 / n));
-        line.push(place(*value, (idx + 1) as f64 / n));
-    }
-    if let Some(last) = line.last().copied() {
-        line.push((right, last.1));
-    }
+    let corners = |(idx, value): (usize, &f64)| [idx, idx + 1].map(|rank| place(*value, rank as f64 / n));
+    let mut line: Vec<(f64, f64)> = sorted.iter().enumerate().flat_map(corners).collect();
+    line.extend(line.last().map(|last| (right, last.1)));
     line
 }

@@ -117,8 +117,7 @@ fn stretch(summaries: &[Summary]) -> (f64, f64) {
 fn cell(canvas: &mut Canvas, frame: Frame, (sight, framed): (&Sight, bool), measure: Notation, shade: impl Fn(f64) -> f64) {
     let (corner, opposite) = ((frame.left, frame.top), (frame.right, frame.bottom));
     let Some(summary) = sight.summary else {
-        canvas.fill_box(corner, opposite, GREY.faint(0.08));
-        return;
+        return canvas.fill_box(corner, opposite, GREY.faint(0.08));
     };
     canvas.fill_box(corner, opposite, WHITE);
     canvas.fill_box(corner, opposite, BLUE.faint(0.06 + (DARKEST - 0.06) * shade(summary.mean)));

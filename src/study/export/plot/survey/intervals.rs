@@ -4,7 +4,7 @@ use super::{Page, better, heading, measure, signs, title};
 use crate::export::plot::interval_rows::{self, Across, Span};
 use crate::export::plot::legend::What;
 use crate::export::plot::panel;
-use crate::export::plot::style::{BLUE, PALE, RED};
+use crate::export::plot::style::{BLUE, GREY, PALE, RED};
 use crate::export::survey::{Response, SAMPLED, Survey};
 
 /// Its page; `None` with more settings than can be told one by one.
@@ -51,11 +51,7 @@ fn spans_of(survey: &Survey, seen: &Response) -> Vec<Span> {
     let span = |setting: usize| {
         let sight = seen.sights[setting];
         let told_apart = directed && !sight.best && !sight.rivals;
-        Span {
-            label: survey.label(setting),
-            summary: sight.summary,
-            inks: if told_apart { [crate::export::plot::style::GREY, PALE] } else { [RED, BLUE] },
-        }
+        Span { label: survey.label(setting), summary: sight.summary, inks: if told_apart { [GREY, PALE] } else { [RED, BLUE] } }
     };
     order.into_iter().map(span).collect()
 }

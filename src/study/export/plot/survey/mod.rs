@@ -121,8 +121,5 @@ fn measure(unit: Option<Unit>) -> (Notation, &'static str) {
 
 /// What stands behind the numbers of an axis: a unit only where it is short.
 fn short_unit(unit: Option<Unit>) -> &'static str {
-    match unit {
-        Some(Unit::Share | Unit::YesNo) => " %",
-        _ => "",
-    }
+    if matches!(unit, Some(Unit::Share | Unit::YesNo)) { " %" } else { "" }
 }

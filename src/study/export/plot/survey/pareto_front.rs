@@ -88,13 +88,7 @@ fn plane(canvas: &mut Canvas, frame: Frame, survey: &Survey, (front, dots): (&Fr
 /// the paper.
 fn wide_enough(of: Vec<Summary>, factor: f64) -> Reach {
     let reach = Reach::of(of.iter().map(|summary| factor * summary.mean), 0.14);
-    let mut lengths: Vec<f64> = of
-        .iter()
-        .map(|summary| {
-            let (low, high) = interval_rows::ends(summary);
-            factor * (high - low)
-        })
-        .collect();
+    let mut lengths: Vec<f64> = of.iter().map(interval_rows::ends).map(|(low, high)| factor * (high - low)).collect();
     lengths.sort_by(f64::total_cmp);
     let lacking = lengths.get(lengths.len() / 2).map_or(0.0, |typical| 1.4 * typical - (reach.high - reach.low)).max(0.0);
     Reach { low: reach.low - lacking / 2.0, high: reach.high + lacking / 2.0 }
@@ -107,11 +101,7 @@ fn ground(canvas: &mut Canvas, frame: Frame, survey: &Survey, (front, [along, up
         canvas.line(&[(frame.left, y), (frame.right, y)], THIN, GRID);
         canvas.text(&format!("{text}{}", units[1]), (frame.left - 7.0, y - SMALL * 0.55), Anchor::Right, NOTE);
     }
-    for (value, text) in along.ticks(8) {
-        let x = along.at(value, frame.left, frame.right);
-        canvas.line(&[(x, frame.top), (x, frame.bottom)], THIN, GRID);
-        canvas.text(&format!("{text}{}", units[0]), (x, frame.bottom + 6.0), Anchor::Middle, NOTE);
-    }
+    along.draw_x_grid(canvas, frame, along.ticks(8), units[0]);
     let name = |which: usize| {
         let seen = &survey.metrics[front.metrics[which]];
         let suffix = measure(seen.measure.unit).1.trim();

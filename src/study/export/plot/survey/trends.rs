@@ -181,14 +181,8 @@ fn beside(n: usize) -> usize {
 }
 
 fn small(canvas: &mut Canvas, room: Frame, seen: &Response, parts: &[Facet]) {
-    let ends: Vec<f64> = parts
-        .iter()
-        .flat_map(|part| {
-            let Reach { low, high } = part.course.ends();
-            [low, high]
-        })
-        .collect();
-    let up = Reach::of(ends.into_iter(), 0.0);
+    let ends = parts.iter().map(|part| part.course.ends()).flat_map(|Reach { low, high }| [low, high]);
+    let up = Reach::of(ends, 0.0);
     let columns = beside(parts.len());
     let wide = (room.right - room.left - panel::NUMBERS + BETWEEN) / columns as f64 - BETWEEN;
     for (idx, part) in parts.iter().enumerate() {
