@@ -55,7 +55,7 @@ impl Bounds {
     pub fn rounded(&self, cases: &Cases) -> Bounds {
         let limit = |at: usize| match (&self.0[at], &cases.inputs[at].values) {
             (Limit::Between { low, high }, InputValues::Numbers(numbers)) if cases.inputs[at].shown > 0.0 => {
-                let round = |end: Option<f64>| end.map(|end| rounded(end, numbers, cases.inputs[at].shown));
+                let round = |end: Option<f64>| end.map(|end| round_cut(end, numbers, cases.inputs[at].shown));
                 Limit::Between { low: round(*low), high: round(*high) }
             }
             (limit, _) => limit.clone(),
@@ -91,7 +91,7 @@ impl Limit {
 }
 
 /// The number with the fewest digits, on the scale of people, that lies strictly between the same two values as `cut` does.
-fn rounded(cut: f64, numbers: &[f64], shown: f64) -> f64 {
+fn round_cut(cut: f64, numbers: &[f64], shown: f64) -> f64 {
     let below = numbers.iter().copied().filter(|number| *number < cut).fold(f64::NEG_INFINITY, f64::max);
     let above = numbers.iter().copied().filter(|number| *number > cut).fold(f64::INFINITY, f64::min);
     let on_value = numbers.iter().any(|number| (number - cut).abs() <= 0.0);

@@ -14,7 +14,7 @@ pub enum Criterion {
 /// The number of the box to take; the first holds everything.
 pub fn choose(steps: &[Step], wanted: Criterion) -> usize {
     let score = |step: &Step| match wanted {
-        Criterion::Balance => harmonic(step.coverage, step.density),
+        Criterion::Balance => harmonic_mean(step.coverage, step.density),
         Criterion::Density(least) if step.density >= least => 1.0 + step.coverage,
         Criterion::Density(_) => step.density,
     };
@@ -22,7 +22,7 @@ pub fn choose(steps: &[Step], wanted: Criterion) -> usize {
     (0..steps.len()).reduce(|best, next| if score(&steps[next]) > score(&steps[best]) { next } else { best }).unwrap_or(0)
 }
 
-fn harmonic(a: f64, b: f64) -> f64 {
+fn harmonic_mean(a: f64, b: f64) -> f64 {
     if a + b > 0.0 { 2.0 * a * b / (a + b) } else { 0.0 }
 }
 

@@ -2,7 +2,7 @@
 
 use super::bounds::{Bounds, Limit};
 use super::cases::{CaseCount, Cases, InputValues};
-use super::sorted_inputs::{Ranks, Tie, cut_above, cut_below};
+use super::sorted_inputs::{SortedInputs, TiedGroup, cut_above, cut_below};
 
 /// A box that may come next.
 pub struct Candidate {
@@ -13,18 +13,18 @@ pub struct Candidate {
 }
 
 /// All that a step looks at.
-pub struct Context<'c> {
+pub struct PeelContext<'c> {
     /// The points.
     pub cases: &'c Cases,
     /// Their numbers in order.
-    pub order: &'c Ranks,
+    pub order: &'c SortedInputs,
     /// Which points are searched.
     pub open: &'c [bool],
     /// The share of runs that one step takes off or puts back.
     pub share: f64,
 }
 
-impl Context<'_> {
+impl PeelContext<'_> {
     /// Boxes with a little less at one end of one input, or without one class.
     pub fn peels(&self, bounds: &Bounds, inside: &[bool]) -> Vec<Candidate> {
         let mut all = Vec::new();
@@ -34,16 +34,16 @@ impl Context<'_> {
                     let groups = self.order.groups(self.cases, at, |point| inside[point]);
                     let (low, high) = bounds.0[at].ends();
                     if let Some(cut) = cut_above(&groups, self.share) {
-                        let tally = tally(groups.iter().filter(|group| group.value <= cut));
+                        let tally = total_count(groups.iter().filter(|group| group.value <= cut));
                         all.push(Candidate { bounds: bounds.with(at, Limit::between(low, Some(cut))), tally });
                     }
                     if let Some(cut) = cut_below(&groups, self.share) {
-                        let tally = tally(groups.iter().filter(|group| group.value >= cut));
+                        let tally = total_count(groups.iter().filter(|group| group.value >= cut));
                         all.push(Candidate { bounds: bounds.with(at, Limit::between(Some(cut), high)), tally });
                     }
                 }
                 InputValues::Classes { n, of } => {
-                    let wanted = classes(&bounds.0[at], *n);
+                    let wanted = included_classes(&bounds.0[at], *n);
                     if wanted.iter().filter(|wanted| **wanted).count() < 2 {
                         continue;
                     }
@@ -66,8 +66,8 @@ impl Context<'_> {
             let near: Vec<bool> =
                 (0..self.cases.len()).map(|point| self.open[point] && bounds.hold_but(self.cases, point, at)).collect();
             let limits = match &self.cases.inputs[at].values {
-                InputValues::Numbers(_) => self.wider(&bounds.0[at], at, &near),
-                InputValues::Classes { n, .. } => more_classes(&classes(&bounds.0[at], *n)),
+                InputValues::Numbers(_) => self.widened_limits(&bounds.0[at], at, &near),
+                InputValues::Classes { n, .. } => limits_with_one_more_class(&included_classes(&bounds.0[at], *n)),
             };
             for limit in limits {
                 let bounds = bounds.with(at, limit);
@@ -79,17 +79,17 @@ impl Context<'_> {
     }
 
     /// The limit moved outwards at each of its ends.
-    fn wider(&self, limit: &Limit, at: usize, near: &[bool]) -> Vec<Limit> {
+    fn widened_limits(&self, limit: &Limit, at: usize, near: &[bool]) -> Vec<Limit> {
         let groups = self.order.groups(self.cases, at, |point| near[point]);
         let (low, high) = limit.ends();
         let mut limits = Vec::new();
         if let Some(low) = low {
-            let beyond: Vec<Tie> = groups.iter().copied().filter(|group| group.value <= low).collect();
+            let beyond: Vec<TiedGroup> = groups.iter().copied().filter(|group| group.value <= low).collect();
             let moved = cut_above(&beyond, self.share).filter(|cut| beyond.first().is_some_and(|least| *cut > least.value));
             limits.push(Limit::between(moved, high));
         }
         if let Some(high) = high {
-            let beyond: Vec<Tie> = groups.iter().copied().filter(|group| group.value >= high).collect();
+            let beyond: Vec<TiedGroup> = groups.iter().copied().filter(|group| group.value >= high).collect();
             let moved = cut_below(&beyond, self.share).filter(|cut| beyond.last().is_some_and(|most| *cut < most.value));
             limits.push(Limit::between(low, moved));
         }
@@ -97,18 +97,18 @@ impl Context<'_> {
     }
 }
 
-fn tally<'g>(groups: impl Iterator<Item = &'g Tie>) -> CaseCount {
+fn total_count<'g>(groups: impl Iterator<Item = &'g TiedGroup>) -> CaseCount {
     groups.fold(CaseCount::default(), |sum, group| sum + group.tally)
 }
 
-fn classes(limit: &Limit, n: usize) -> Vec<bool> {
+fn included_classes(limit: &Limit, n: usize) -> Vec<bool> {
     match limit {
         Limit::Among(wanted) => wanted.clone(),
         Limit::Free | Limit::Between { .. } => vec![true; n],
     }
 }
 
-fn more_classes(wanted: &[bool]) -> Vec<Limit> {
+fn limits_with_one_more_class(wanted: &[bool]) -> Vec<Limit> {
     let with = |class: usize| {
         let mut more = wanted.to_vec();
         more[class] = true;

@@ -4,8 +4,8 @@ use super::bounds::Bounds;
 use super::box_selection::{Criterion, choose};
 use super::cases::{CaseCount, Cases, order_of};
 use super::permutation_tests::{Restriction, restrictions, search_p};
-use super::sorted_inputs::Ranks;
-use super::trajectory::{Patience, Step, Whole, walk};
+use super::sorted_inputs::SortedInputs;
+use super::trajectory::{Patience, Step, Totals, peel_and_paste};
 use folkmoot_base::dice::Dice;
 use folkmoot_base::stats::{Interval, jackknife, proportion};
 use std::collections::BTreeMap;
@@ -114,16 +114,17 @@ pub struct Discovery {
 
 /// Searches for boxes; each search leaves out the points of the boxes before.
 pub fn discover(cases: &Cases, search: Search) -> Discovery {
-    let searched = split(cases, search);
-    let order = Ranks::of(cases);
+    let searched = split_off_holdout(cases, search);
+    let order = SortedInputs::new(cases);
     let mut found = Discovery { boxes: Vec::new(), last: None, searched: searched.clone() };
     let (mut open, mut back) = (searched, found.searched.iter().map(|searched| !searched).collect::<Vec<bool>>());
     let everywhere = cases.tally(|point| open[point]).mean();
     while found.boxes.len() < search.most {
         let seed = search.seed.wrapping_add(found.boxes.len() as u64);
-        let steps = walk(cases, &order, &open, search.patience);
+        let steps = peel_and_paste(cases, &order, &open, search.patience);
         let p = search_p(cases, &order, &open, search.patience, (&steps, seed));
-        let one = (p <= search.level).then(|| one(cases, &open, (&steps, p), &back, Search { seed, ..search })).flatten();
+        let one =
+            (p <= search.level).then(|| finalise_box(cases, &open, (&steps, p), &back, Search { seed, ..search })).flatten();
         let thin = one.as_ref().is_some_and(|one| one.step.density <= everywhere);
         let Some(one) = one.filter(|_| !thin) else {
             found.last = Some(DeadEnd { steps, p, thin });
@@ -143,7 +144,7 @@ pub fn discover(cases: &Cases, search: Search) -> Discovery {
 }
 
 /// The box of a trajectory, if a limit of it means something.
-fn one(cases: &Cases, open: &[bool], (steps, p): (&[Step], f64), back: &[bool], search: Search) -> Option<FinalBox> {
+fn finalise_box(cases: &Cases, open: &[bool], (steps, p): (&[Step], f64), back: &[bool], search: Search) -> Option<FinalBox> {
     let chosen = choose(steps, search.wanted);
     let mut bounds = steps[chosen].bounds.rounded(cases);
     // The limit that speaks least for itself goes first; the others are then asked again.
@@ -159,7 +160,7 @@ fn one(cases: &Cases, open: &[bool], (steps, p): (&[Step], f64), back: &[bool], 
         return None;
     }
     let within = |of: &[bool], bounds: &Bounds| cases.tally(|point| of[point] && bounds.hold(cases, point));
-    let step = Whole::of(cases, open).step(bounds.clone(), within(open, &bounds));
+    let step = Totals::new(cases, open).step(bounds.clone(), within(open, &bounds));
     let held = back.iter().any(|back| *back).then(|| Holdout {
         all: cases.tally(|point| back[point]),
         inside: within(back, &bounds),
@@ -170,7 +171,7 @@ fn one(cases: &Cases, open: &[bool], (steps, p): (&[Step], f64), back: &[bool], 
 }
 
 /// Which points are searched. All replicates of a point are on the same side, and all points that share the dice of a world.
-fn split(cases: &Cases, search: Search) -> Vec<bool> {
+fn split_off_holdout(cases: &Cases, search: Search) -> Vec<bool> {
     let of = cases.crossing.worlds().unwrap_or_else(|| (0..cases.len()).collect());
     let n = of.iter().max().map_or(0, |last| last + 1);
     let back = (search.held_back * n as f64).round() as usize;

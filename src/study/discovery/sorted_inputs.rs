@@ -3,27 +3,27 @@
 use super::cases::{CaseCount, Cases, InputValues};
 
 /// By input the points from the smallest number to the largest; empty for classes.
-pub struct Ranks(Vec<Vec<usize>>);
+pub struct SortedInputs(Vec<Vec<usize>>);
 
-impl Ranks {
+impl SortedInputs {
     /// Sorts the points of each input once.
-    pub fn of(cases: &Cases) -> Ranks {
+    pub fn new(cases: &Cases) -> SortedInputs {
         let sorted = |values: &InputValues| match values {
             InputValues::Numbers(numbers) => super::cases::argsort(numbers),
             InputValues::Classes { .. } => Vec::new(),
         };
-        Ranks(cases.inputs.iter().map(|input| sorted(&input.values)).collect())
+        SortedInputs(cases.inputs.iter().map(|input| sorted(&input.values)).collect())
     }
 
     /// Distinct numbers of an input at some points, from the smallest, each with its runs and hits.
-    pub fn groups(&self, cases: &Cases, input: usize, wanted: impl Fn(usize) -> bool) -> Vec<Tie> {
+    pub fn groups(&self, cases: &Cases, input: usize, wanted: impl Fn(usize) -> bool) -> Vec<TiedGroup> {
         let InputValues::Numbers(numbers) = &cases.inputs[input].values else { return Vec::new() };
-        let mut groups: Vec<Tie> = Vec::new();
+        let mut groups: Vec<TiedGroup> = Vec::new();
         for &point in self.0[input].iter().filter(|&&point| wanted(point)) {
             let (value, tally) = (numbers[point], cases.of(point));
             match groups.last_mut() {
                 Some(last) if last.value >= value => last.tally = last.tally + tally,
-                _ => groups.push(Tie { value, tally }),
+                _ => groups.push(TiedGroup { value, tally }),
             }
         }
         groups
@@ -32,7 +32,7 @@ impl Ranks {
 
 /// Points with the same number.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Tie {
+pub struct TiedGroup {
     /// The number.
     pub value: f64,
     /// Their runs.
@@ -44,29 +44,29 @@ pub struct Tie {
 ///
 /// # Source
 /// `get_quantile` of EMA Workbench and of sdtoolkit, on runs written out one by one.
-pub fn cut_below(groups: &[Tie], share: f64) -> Option<f64> {
-    let place = (total(groups)? - 1) as f64 * share;
+pub fn cut_below(groups: &[TiedGroup], share: f64) -> Option<f64> {
+    let place = (total_runs(groups)? - 1) as f64 * share;
     let (low, high) = (group_at(groups, place.floor() as u64), group_at(groups, place.ceil() as u64));
     let high = if low == high { (high + 1).min(groups.len() - 1) } else { high };
     Some((groups[low].value + groups[high].value) / 2.0)
 }
 
 /// The same at the upper end.
-pub fn cut_above(groups: &[Tie], share: f64) -> Option<f64> {
-    let place = (total(groups)? - 1) as f64 * (1.0 - share);
+pub fn cut_above(groups: &[TiedGroup], share: f64) -> Option<f64> {
+    let place = (total_runs(groups)? - 1) as f64 * (1.0 - share);
     let (low, high) = (group_at(groups, place.floor() as u64), group_at(groups, place.ceil() as u64));
     let low = if low == high { low.saturating_sub(1) } else { low };
     Some((groups[low].value + groups[high].value) / 2.0)
 }
 
-fn total(groups: &[Tie]) -> Option<u64> {
+fn total_runs(groups: &[TiedGroup]) -> Option<u64> {
     Some(groups.iter().map(|group| group.tally.runs).sum()).filter(|runs| *runs > 0)
 }
 
 /// The group of the run at a place, from 0.
-fn group_at(groups: &[Tie], place: u64) -> usize {
+fn group_at(groups: &[TiedGroup], place: u64) -> usize {
     let mut before = 0;
-    let holds = |group: &Tie| {
+    let holds = |group: &TiedGroup| {
         before += group.tally.runs;
         place < before
     };
@@ -77,8 +77,8 @@ fn group_at(groups: &[Tie], place: u64) -> usize {
 mod tests {
     use super::*;
 
-    fn groups(values: &[(f64, u64)]) -> Vec<Tie> {
-        values.iter().map(|&(value, runs)| Tie { value, tally: CaseCount { runs, ..CaseCount::default() } }).collect()
+    fn groups(values: &[(f64, u64)]) -> Vec<TiedGroup> {
+        values.iter().map(|&(value, runs)| TiedGroup { value, tally: CaseCount { runs, ..CaseCount::default() } }).collect()
     }
 
     #[test]

@@ -2,8 +2,8 @@
 
 use super::bounds::Bounds;
 use super::cases::{CaseCount, Cases};
-use super::peel::{Candidate, Context};
-use super::sorted_inputs::Ranks;
+use super::peel::{Candidate, PeelContext};
+use super::sorted_inputs::SortedInputs;
 
 /// How patiently a box is peeled.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -31,20 +31,20 @@ pub struct Step {
 
 /// All boxes from the first, which holds everything that is `open`, to the last.
 pub fn trajectory(cases: &Cases, open: &[bool], patience: Patience) -> Vec<Step> {
-    walk(cases, &Ranks::of(cases), open, patience)
+    peel_and_paste(cases, &SortedInputs::new(cases), open, patience)
 }
 
 /// The same with numbers that are in order already.
-pub fn walk(cases: &Cases, order: &Ranks, open: &[bool], patience: Patience) -> Vec<Step> {
-    let ground = Context { cases, order, open, share: patience.alpha };
-    let whole = Whole::of(cases, open);
+pub fn peel_and_paste(cases: &Cases, order: &SortedInputs, open: &[bool], patience: Patience) -> Vec<Step> {
+    let ground = PeelContext { cases, order, open, share: patience.alpha };
+    let whole = Totals::new(cases, open);
     let mut inside = open.to_vec();
     let mut steps = vec![whole.step(Bounds::free(cases), cases.tally(|point| open[point]))];
     // Peel until nothing is gained, or the box would be too small.
     loop {
         let here = &steps[steps.len() - 1];
-        let gain = |next: &Candidate| (next.tally.mean() - here.density) / lost(here.tally, next.tally);
-        let Some(next) = best(ground.peels(&here.bounds, &inside), gain) else { break };
+        let gain = |next: &Candidate| (next.tally.mean() - here.density) / runs_removed(here.tally, next.tally);
+        let Some(next) = best_candidate(ground.peels(&here.bounds, &inside), gain) else { break };
         let fits = whole.mass(next.tally) >= patience.least && next.tally.runs < here.tally.runs;
         if !fits || gain(&next) <= 0.0 {
             break;
@@ -55,8 +55,8 @@ pub fn walk(cases: &Cases, order: &Ranks, open: &[bool], patience: Patience) -> 
     // Greed takes off too much of what came early: put back what makes the box denser.
     loop {
         let here = &steps[steps.len() - 1];
-        let gain = |next: &Candidate| (next.tally.mean() - here.density) / lost(next.tally, here.tally);
-        let Some(next) = best(ground.pastes(&here.bounds), gain) else { break };
+        let gain = |next: &Candidate| (next.tally.mean() - here.density) / runs_removed(next.tally, here.tally);
+        let Some(next) = best_candidate(ground.pastes(&here.bounds), gain) else { break };
         if next.tally.runs <= here.tally.runs || next.tally.mean() <= here.density {
             break;
         }
@@ -66,12 +66,12 @@ pub fn walk(cases: &Cases, order: &Ranks, open: &[bool], patience: Patience) -> 
 }
 
 /// Runs that one box has and the other has not; never 0, so that no change is no gain.
-fn lost(more: CaseCount, fewer: CaseCount) -> f64 {
+fn runs_removed(more: CaseCount, fewer: CaseCount) -> f64 {
     more.runs.saturating_sub(fewer.runs).max(1) as f64
 }
 
 /// The box with the largest gain; of equals the one with the fewest limits, then the first.
-fn best(candidates: Vec<Candidate>, gain: impl Fn(&Candidate) -> f64) -> Option<Candidate> {
+fn best_candidate(candidates: Vec<Candidate>, gain: impl Fn(&Candidate) -> f64) -> Option<Candidate> {
     let limits = |candidate: &Candidate| candidate.bounds.restricted().len();
     candidates.into_iter().reduce(|best, next| {
         let (one, other) = (gain(&best), gain(&next));
@@ -80,15 +80,15 @@ fn best(candidates: Vec<Candidate>, gain: impl Fn(&Candidate) -> f64) -> Option<
 }
 
 /// What shares are of.
-pub struct Whole {
+pub struct Totals {
     runs: u64,
     hits: u64,
 }
 
-impl Whole {
+impl Totals {
     /// All runs, and the cases among those of the points that are searched.
-    pub fn of(cases: &Cases, open: &[bool]) -> Whole {
-        Whole { runs: cases.tally(|_| true).runs, hits: cases.tally(|point| open[point]).hits }
+    pub fn new(cases: &Cases, open: &[bool]) -> Totals {
+        Totals { runs: cases.tally(|_| true).runs, hits: cases.tally(|point| open[point]).hits }
     }
 
     fn mass(&self, tally: CaseCount) -> f64 {

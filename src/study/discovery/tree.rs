@@ -7,7 +7,7 @@
 use super::bounds::{Bounds, Limit};
 use super::cases::{CaseCount, Cases, InputValues};
 use super::permutation_tests::share;
-use super::sorted_inputs::Ranks;
+use super::sorted_inputs::SortedInputs;
 use folkmoot_base::dice::{Dice, Key};
 use std::ops::Add;
 
@@ -51,15 +51,15 @@ pub struct Growth {
 
 /// Grows a tree over all points.
 pub fn tree(cases: &Cases, growth: Growth) -> Node {
-    let order = Ranks::of(cases);
+    let order = SortedInputs::new(cases);
     let least = growth.least * cases.tally(|_| true).runs as f64;
     let grower = Grower { cases, order: &order, least, growth };
-    grower.node(&vec![true; cases.len()], growth.depth, Key::of("tree"))
+    grower.grow_node(&vec![true; cases.len()], growth.depth, Key::of("tree"))
 }
 
 struct Grower<'c> {
     cases: &'c Cases,
-    order: &'c Ranks,
+    order: &'c SortedInputs,
     least: f64,
     growth: Growth,
 }
@@ -72,37 +72,37 @@ struct Cut {
 }
 
 impl Grower<'_> {
-    fn node(&self, here: &[bool], depth: usize, place: Key) -> Node {
+    fn grow_node(&self, here: &[bool], depth: usize, place: Key) -> Node {
         let tally = self.cases.tally(|point| here[point]);
         let mixed = tally.hits > 0 && tally.hits < tally.runs;
-        let cut = if depth > 0 && mixed { self.best(self.cases, here) } else { None };
+        let cut = if depth > 0 && mixed { self.best_cut(self.cases, here) } else { None };
         let Some(cut) = cut else { return Node { tally, parting: None } };
-        let p = self.p(here, &cut, place);
+        let p = self.permutation_p_value(here, &cut, place);
         if p > self.growth.level {
             return Node { tally, parting: None };
         }
         let way = |which: usize| {
             let bounds = Bounds::free(self.cases).with(cut.input, cut.limits[which].clone());
             let there: Vec<bool> = (0..here.len()).map(|point| here[point] && bounds.hold(self.cases, point)).collect();
-            self.node(&there, depth - 1, place.nth(which as u64))
+            self.grow_node(&there, depth - 1, place.nth(which as u64))
         };
         let ways = [way(0), way(1)];
         Node { tally, parting: Some(Box::new(Parting { input: cut.input, limits: cut.limits, ways, p })) }
     }
 
     /// The parting that leaves both ways purest; of equals the first.
-    fn best(&self, cases: &Cases, here: &[bool]) -> Option<Cut> {
+    fn best_cut(&self, cases: &Cases, here: &[bool]) -> Option<Cut> {
         let cuts = (0..cases.inputs.len()).filter_map(|input| match &cases.inputs[input].values {
-            InputValues::Numbers(_) => self.numbers(cases, here, input),
-            InputValues::Classes { n, of } => self.classes(cases, here, (input, *n, of)),
+            InputValues::Numbers(_) => self.best_numeric_cut(cases, here, input),
+            InputValues::Classes { n, of } => self.best_categorical_cut(cases, here, (input, *n, of)),
         });
         cuts.reduce(|best, next| if next.gain > best.gain { next } else { best })
     }
 
-    fn numbers(&self, cases: &Cases, here: &[bool], input: usize) -> Option<Cut> {
+    fn best_numeric_cut(&self, cases: &Cases, here: &[bool], input: usize) -> Option<Cut> {
         let groups = self.order.groups(cases, input, |point| here[point]);
         let parts: Vec<CaseCount> = groups.iter().map(|group| group.tally).collect();
-        let (after, gain) = self.part(&parts)?;
+        let (after, gain) = self.best_gini_split(&parts)?;
         let cut = (groups[after].value + groups[after + 1].value) / 2.0;
         let below = Bounds::free(cases).with(input, Limit::between(None, Some(cut))).rounded(cases);
         let cut = below.0[input].ends().1;
@@ -110,11 +110,11 @@ impl Grower<'_> {
     }
 
     /// Classes in the order of their density: for two outcomes the best parting is among the cuts of this order (Breiman).
-    fn classes(&self, cases: &Cases, here: &[bool], (input, n, of): (usize, usize, &[usize])) -> Option<Cut> {
+    fn best_categorical_cut(&self, cases: &Cases, here: &[bool], (input, n, of): (usize, usize, &[usize])) -> Option<Cut> {
         let tallies: Vec<CaseCount> = (0..n).map(|class| cases.tally(|point| here[point] && of[point] == class)).collect();
         let mut there: Vec<usize> = (0..n).filter(|&class| tallies[class].runs > 0).collect();
         there.sort_by(|&a, &b| tallies[a].mean().total_cmp(&tallies[b].mean()).then(a.cmp(&b)));
-        let (after, gain) = self.part(&there.iter().map(|&class| tallies[class]).collect::<Vec<CaseCount>>())?;
+        let (after, gain) = self.best_gini_split(&there.iter().map(|&class| tallies[class]).collect::<Vec<CaseCount>>())?;
         // A class that is not there goes with those that are rarer.
         let high: Vec<bool> = (0..n).map(|class| there[after + 1..].contains(&class)).collect();
         let low = high.iter().map(|high| !high).collect();
@@ -122,7 +122,7 @@ impl Grower<'_> {
     }
 
     /// After which part to cut, and the loss of Gini's impurity that this brings, in runs.
-    fn part(&self, parts: &[CaseCount]) -> Option<(usize, f64)> {
+    fn best_gini_split(&self, parts: &[CaseCount]) -> Option<(usize, f64)> {
         let impurity = |runs: u64, hits: u64| {
             let share = hits as f64 / runs.max(1) as f64;
             2.0 * runs as f64 * share * (1.0 - share)
@@ -143,12 +143,12 @@ impl Grower<'_> {
         best
     }
 
-    fn p(&self, here: &[bool], cut: &Cut, place: Key) -> f64 {
+    fn permutation_p_value(&self, here: &[bool], cut: &Cut, place: Key) -> f64 {
         let among: Vec<usize> = (0..here.len()).filter(|&point| here[point]).collect();
         let dice = Dice::new(self.growth.seed, place.0);
         share(SHUFFLES, |shuffle| {
             let shuffled = self.cases.shuffled(&among, &self.cases.order(&among, &dice, "parting", shuffle));
-            self.best(&shuffled, here).is_some_and(|best| best.gain >= cut.gain - 1e-9)
+            self.best_cut(&shuffled, here).is_some_and(|best| best.gain >= cut.gain - 1e-9)
         })
     }
 }

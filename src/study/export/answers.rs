@@ -12,30 +12,30 @@ use folkmoot_base::stats::Paired;
 pub fn summary(tables: &Tables, settings: &Settings, answers: &[Answer]) -> Vec<u8> {
     let has_points = !settings.by.is_empty();
     let point = has_points.then(|| "point".to_owned()).into_iter();
-    let header = point.chain(paths(tables, settings)).chain(column_names(OF_SUMMARY));
-    let rows = each(settings, answers).map(|(setting, answer)| {
+    let header = point.chain(axis_paths(tables, settings)).chain(column_names(OF_SUMMARY));
+    let rows = setting_answer_pairs(settings, answers).map(|(setting, answer)| {
         let point = has_points.then(|| tables.points[settings.first[setting]].id.clone()).into_iter();
-        point.chain(told(tables, settings, setting, answer)).collect()
+        point.chain(summary_cells(tables, settings, setting, answer)).collect()
     });
     table::csv(std::iter::once(header.collect::<Vec<String>>()).chain(rows))
 }
 
 /// `settings.csv`: a row per setting of the levers and metric, over all worlds.
 pub fn settings(tables: &Tables, settings: &Settings, answers: &[Answer]) -> Vec<u8> {
-    let header = paths(tables, settings).chain(column_names(OF_SUMMARY)).chain(column_names(OF_WORST));
-    let rows = each(settings, answers).map(|(setting, answer)| {
+    let header = axis_paths(tables, settings).chain(column_names(OF_SUMMARY)).chain(column_names(OF_WORST));
+    let rows = setting_answer_pairs(settings, answers).map(|(setting, answer)| {
         let worst = answer.worlds.get(setting).copied().flatten();
         let worst = [worst.map(|worst| worst.mean), worst.map(|worst| worst.regret)];
-        told(tables, settings, setting, answer).chain(worst.map(cell)).collect()
+        summary_cells(tables, settings, setting, answer).chain(worst.map(cell)).collect()
     });
     table::csv(std::iter::once(header.collect::<Vec<String>>()).chain(rows))
 }
 
 /// `contrasts.csv`: a row per setting but the baseline and metric.
 pub fn contrasts(tables: &Tables, settings: &Settings, answers: &[Answer], baseline: usize) -> Vec<u8> {
-    let header = paths(tables, settings).chain(column_names(OF_CONTRASTS));
+    let header = axis_paths(tables, settings).chain(column_names(OF_CONTRASTS));
     let base = settings.words(tables, baseline);
-    let rows = each(settings, answers).filter_map(|(setting, answer)| {
+    let rows = setting_answer_pairs(settings, answers).filter_map(|(setting, answer)| {
         let (contrast, measure) = (answer.contrasts[setting]?, &tables.metrics[answer.metric]);
         let mut row = settings.cells[setting].clone();
         row.extend([base.clone(), measure.id.clone(), measure.unit.map_or("", unit).to_owned()]);
@@ -49,17 +49,17 @@ pub fn contrasts(tables: &Tables, settings: &Settings, answers: &[Answer], basel
 }
 
 /// Every metric at every setting.
-fn each<'a>(settings: &Settings, answers: &'a [Answer]) -> impl Iterator<Item = (usize, &'a Answer)> {
+fn setting_answer_pairs<'a>(settings: &Settings, answers: &'a [Answer]) -> impl Iterator<Item = (usize, &'a Answer)> {
     (0..settings.len()).flat_map(move |setting| answers.iter().map(move |answer| (setting, answer)))
 }
 
 /// Names of the columns that tell settings apart.
-fn paths(tables: &Tables, settings: &Settings) -> impl Iterator<Item = String> {
+fn axis_paths(tables: &Tables, settings: &Settings) -> impl Iterator<Item = String> {
     settings.by.iter().map(move |&axis| tables.axes[axis].path.clone())
 }
 
 /// A setting, and what it says of a metric.
-fn told(tables: &Tables, settings: &Settings, setting: usize, answer: &Answer) -> impl Iterator<Item = String> {
+fn summary_cells(tables: &Tables, settings: &Settings, setting: usize, answer: &Answer) -> impl Iterator<Item = String> {
     let measure = &tables.metrics[answer.metric];
     let (word, summary) = (measure.unit.map_or("", unit), answer.sights[setting].summary.as_ref());
     settings.cells[setting].clone().into_iter().chain(cells(&measure.id, word, summary, answer.medians[setting]))

@@ -18,7 +18,7 @@ impl Picture<'_> {
         #[cfg(feature = "plots")]
         let drawn = super::plot::draw(self).map(Drawing);
         #[cfg(not(feature = "plots"))]
-        let drawn = Err(without_pictures());
+        let drawn = Err(plots_unsupported_error());
         drawn
     }
 }
@@ -34,7 +34,7 @@ impl Survey {
         #[cfg(not(feature = "plots"))]
         let drawn = {
             let _ = kind;
-            Err(without_pictures())
+            Err(plots_unsupported_error())
         };
         drawn
     }
@@ -61,13 +61,13 @@ impl Drawing {
         #[cfg(feature = "plots")]
         let dots = super::plot::png(&self.0);
         #[cfg(not(feature = "plots"))]
-        let dots = Err(without_pictures());
+        let dots = Err(plots_unsupported_error());
         dots
     }
 }
 
 #[cfg(not(feature = "plots"))]
-fn without_pictures() -> Error {
+fn plots_unsupported_error() -> Error {
     let hint = "build it without `--no-default-features`, or leave out `--out`";
     crate::error::refusal("this build of folkmoot".as_ref(), "no support for plots", "the feature `plots`", hint)
 }

@@ -1,6 +1,6 @@
 //! Builds the final tables and plots from the runs of one scenario.
 
-use super::sweep::{Ending, finish_raw, tell};
+use super::sweep::{Ending, finish_raw, summarise_points};
 use crate::error::Error;
 use crate::folder::{Finding, Rows, STAGES, series, stages, summary};
 
@@ -12,7 +12,7 @@ use crate::folder::{Finding, Rows, STAGES, series, stages, summary};
 /// When the sidecar cannot be read or the disk refuses a table. Each file is then either as it was or whole.
 pub fn finish(ending: &Ending, rows: &Rows, order: &[u32]) -> Result<(Vec<Finding>, Option<Error>), Error> {
     let Ending { folder, plan, command, threads, plots, .. } = *ending;
-    let told = tell(plan, rows, order, threads)?;
+    let told = summarise_points(plan, rows, order, threads)?;
     let answers = || plan.columns.iter().zip(&told.points[0]);
     let findings: Vec<Finding> = answers().map(|(column, answer)| answer.about(column)).collect();
     folder.write("summary.csv", &summary::to_csv(answers()))?;

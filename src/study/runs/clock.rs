@@ -23,11 +23,11 @@ impl Stopwatch {
 #[expect(clippy::disallowed_methods, reason = "only `manifest.json` and `timing.csv` show it, and no hash covers them")]
 pub fn now() -> String {
     let since_1970 = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
-    date_time(since_1970.as_secs())
+    format_utc_timestamp(since_1970.as_secs())
 }
 
 /// Seconds since 1970 as a date of the Gregorian calendar, by counting in years that begin in March.
-fn date_time(seconds: u64) -> String {
+fn format_utc_timestamp(seconds: u64) -> String {
     let (days, rest) = (seconds / 86_400, seconds % 86_400);
     let days = days + 719_468;
     let (era, day_of_era) = (days / 146_097, days % 146_097);
@@ -42,7 +42,7 @@ fn date_time(seconds: u64) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::date_time;
+    use super::format_utc_timestamp;
 
     #[test]
     fn seconds_become_the_dates_that_they_are() {
@@ -53,7 +53,7 @@ mod tests {
             (1_709_251_199, "2024-02-29T23:59:59Z"),
             (4_102_444_800, "2100-01-01T00:00:00Z"),
         ] {
-            assert_eq!(date_time(seconds), date);
+            assert_eq!(format_utc_timestamp(seconds), date);
         }
     }
 }

@@ -36,14 +36,14 @@ impl Identity {
     /// change none. Nor does a key that was added to the file format later, while it has its default.
     pub fn of(resolved: &str) -> Identity {
         let resolved = &identifying_text(resolved);
-        let scenario = sha256(plainly(resolved).unwrap_or_else(|| parsed(resolved)).as_bytes());
+        let scenario = sha256(strip_replicates_line(resolved).unwrap_or_else(|| strip_replicates_key(resolved)).as_bytes());
         Identity { point: scenario[..12].to_owned(), scenario }
     }
 }
 
 /// A scenario without its replicates, for a text as we write it, where the key has a line of its own before the first table; `None`
 /// for any other. A sweep asks this of thousands of points.
-fn plainly(resolved: &str) -> Option<String> {
+fn strip_replicates_line(resolved: &str) -> Option<String> {
     let is_plain = !resolved.contains(['#', '\r']) && !resolved.contains("\"\"\"") && !resolved.contains("'''");
     let top = if resolved.starts_with('[') { 0 } else { resolved.find("\n[").map_or(resolved.len(), |end| end + 1) };
     let starts = |key: &str| {
@@ -55,7 +55,7 @@ fn plainly(resolved: &str) -> Option<String> {
 }
 
 /// The same of any text. What is not TOML is hashed as it is: identity asks for sameness, not for meaning.
-fn parsed(resolved: &str) -> String {
+fn strip_replicates_key(resolved: &str) -> String {
     match resolved.parse::<toml_edit::DocumentMut>() {
         Ok(mut document) => {
             document.remove("replicates");
@@ -96,12 +96,12 @@ mod tests {
     fn the_short_way_is_the_long_way() {
         for name in ["partnership", "board_approval", "token_vote", "open_network", "all_honest", "attacker_alone"] {
             let scenario = Scenario::load(format!("../../scenarios/{name}.toml")).expect("a shipped scenario");
-            assert_eq!(plainly(&scenario.resolved), Some(parsed(&scenario.resolved)), "{name}");
+            assert_eq!(strip_replicates_line(&scenario.resolved), Some(strip_replicates_key(&scenario.resolved)), "{name}");
         }
         for other in ["[a]\nreplicates = 3\n", "# a\nreplicates = 3\n", "a = \"\"\"\nreplicates = 3\n\"\"\"\n", "a = 1\n"] {
-            assert_eq!(plainly(other), None, "{other}");
+            assert_eq!(strip_replicates_line(other), None, "{other}");
         }
-        assert_eq!(plainly("replicates = 3\na = 1\n[b]\n").as_deref(), Some("a = 1\n[b]\n"));
+        assert_eq!(strip_replicates_line("replicates = 3\na = 1\n[b]\n").as_deref(), Some("a = 1\n[b]\n"));
     }
 
     #[test]

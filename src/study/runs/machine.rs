@@ -16,17 +16,17 @@ pub fn threads(asked: usize) -> Result<ThreadPool, Error> {
     // The name tells the panic hook of the command line that a panic is an answer, not a crash.
     let start = |n| ThreadPoolBuilder::new().num_threads(n).thread_name(|_| "replicate".to_owned()).build();
     let refused = |error: ThreadPoolBuildError| io::Error::other(error.to_string());
-    as_many_as_start(asked, start).map_err(|error| Error::io("start a thread", Path::new("this machine"))(refused(error)))
+    start_with_backoff(asked, start).map_err(|error| Error::io("start a thread", Path::new("this machine"))(refused(error)))
 }
 
 /// Times that one thread is tried for: those that were started in vain need a moment to end.
-const TRIES: usize = 20;
+const MAX_SPAWN_RETRIES: usize = 20;
 
 /// Starts `asked` of something, or half as many, and so on to one.
-fn as_many_as_start<T, E>(asked: usize, start: impl Fn(usize) -> Result<T, E>) -> Result<T, E> {
+fn start_with_backoff<T, E>(asked: usize, start: impl Fn(usize) -> Result<T, E>) -> Result<T, E> {
     let halves = std::iter::successors(Some(asked.max(1)), |n| (*n > 1).then_some(n / 2));
     let mut tried = start(asked.max(1));
-    for n in halves.skip(1).chain([1; TRIES]) {
+    for n in halves.skip(1).chain([1; MAX_SPAWN_RETRIES]) {
         if tried.is_ok() {
             break;
         }
@@ -40,8 +40,8 @@ fn as_many_as_start<T, E>(asked: usize, start: impl Fn(usize) -> Result<T, E>) -
 ///
 /// # Errors
 /// When it is known to have less than one takes.
-pub fn room_for(most: usize, bytes: f64) -> Result<usize, Error> {
-    let Some(there) = memory().filter(|there| bytes * most as f64 > *there) else { return Ok(most) };
+pub fn threads_fitting_memory(most: usize, bytes: f64) -> Result<usize, Error> {
+    let Some(there) = available_memory().filter(|there| bytes * most as f64 > *there) else { return Ok(most) };
     if bytes <= there {
         return Ok((there / bytes) as usize);
     }
@@ -51,37 +51,38 @@ pub fn room_for(most: usize, bytes: f64) -> Result<usize, Error> {
 }
 
 /// Bytes that this process may still take; `None` where the system does not say, as only Linux does.
-fn memory() -> Option<f64> {
+fn available_memory() -> Option<f64> {
     let read = |path: &str| std::fs::read_to_string(path).unwrap_or_default();
     let status = read("/proc/self/status");
     // What was asked for with `ulimit -v` counts addresses, used or not.
-    let limit = entry(&read("/proc/self/limits"), "Max address space").and_then(|limit| limit.parse::<f64>().ok());
-    let addresses = limit.zip(kilobytes(&status, "VmSize:")).map(|(limit, taken)| limit - taken);
+    let limit = field_value(&read("/proc/self/limits"), "Max address space").and_then(|limit| limit.parse::<f64>().ok());
+    let addresses = limit.zip(kilobyte_field_in_bytes(&status, "VmSize:")).map(|(limit, taken)| limit - taken);
     let machine = read("/proc/meminfo");
-    let free = kilobytes(&machine, "MemAvailable:").map(|free| free + kilobytes(&machine, "SwapFree:").unwrap_or(0.0));
-    let left = [addresses, free, in_container(&read("/proc/self/cgroup"))].into_iter().flatten().reduce(f64::min);
+    let free = kilobyte_field_in_bytes(&machine, "MemAvailable:")
+        .map(|free| free + kilobyte_field_in_bytes(&machine, "SwapFree:").unwrap_or(0.0));
+    let left = [addresses, free, cgroup_memory_left(&read("/proc/self/cgroup"))].into_iter().flatten().reduce(f64::min);
     left.map(|left| left.max(0.0))
 }
 
 /// What the containers around this process leave it: each counts what is in use, without files that it could let go of.
-fn in_container(groups: &str) -> Option<f64> {
+fn cgroup_memory_left(groups: &str) -> Option<f64> {
     let own = groups.lines().find_map(|line| line.strip_prefix("0::"))?;
     let left = |group: &Path| {
         let read = |name: &str| std::fs::read_to_string(Path::new("/sys/fs/cgroup").join(group).join(name)).ok();
         let most = read("memory.max")?.trim().parse::<f64>().ok()?;
-        let taken = entry(&read("memory.stat")?, "anon ")?.parse::<f64>().ok()?;
+        let taken = field_value(&read("memory.stat")?, "anon ")?.parse::<f64>().ok()?;
         Some(most - taken)
     };
     Path::new(own.trim_start_matches('/')).ancestors().filter_map(left).reduce(f64::min)
 }
 
 /// The first word behind a name at the beginning of a line.
-fn entry<'t>(text: &'t str, name: &str) -> Option<&'t str> {
+fn field_value<'t>(text: &'t str, name: &str) -> Option<&'t str> {
     text.lines().find_map(|line| line.strip_prefix(name))?.split_whitespace().next()
 }
 
-fn kilobytes(text: &str, name: &str) -> Option<f64> {
-    entry(text, name)?.parse::<f64>().ok().map(|number| number * 1024.0)
+fn kilobyte_field_in_bytes(text: &str, name: &str) -> Option<f64> {
+    field_value(text, name)?.parse::<f64>().ok().map(|number| number * 1024.0)
 }
 
 #[cfg(test)]
@@ -91,13 +92,15 @@ mod tests {
 
     #[test]
     fn a_system_that_is_short_of_threads_gives_fewer() {
-        for (has, asked, given, tries) in [(9, 9, Ok(9), 1), (3, 9, Ok(2), 3), (1, 9, Ok(1), 4), (0, 9, Err("none"), 4 + TRIES)] {
+        for (has, asked, given, tries) in
+            [(9, 9, Ok(9), 1), (3, 9, Ok(2), 3), (1, 9, Ok(1), 4), (0, 9, Err("none"), 4 + MAX_SPAWN_RETRIES)]
+        {
             let tried = RefCell::new(0);
             let start = |n| {
                 *tried.borrow_mut() += 1;
                 if n <= has { Ok(n) } else { Err("none") }
             };
-            assert_eq!(as_many_as_start(asked, start), given, "{has} there");
+            assert_eq!(start_with_backoff(asked, start), given, "{has} there");
             assert_eq!(*tried.borrow(), tries, "{has} there");
         }
     }
@@ -106,8 +109,8 @@ mod tests {
     fn limits_are_read_as_linux_writes_them() {
         let limits = "Limit                     Soft Limit           Hard Limit           Units     \n\
                       Max address space         8192000000           unlimited            bytes     \n";
-        assert_eq!(entry(limits, "Max address space"), Some("8192000000"));
-        assert_eq!(kilobytes("MemTotal:  9 kB\nMemAvailable:   24 kB\n", "MemAvailable:"), Some(24_576.0));
-        assert_eq!(kilobytes("", "MemAvailable:"), None);
+        assert_eq!(field_value(limits, "Max address space"), Some("8192000000"));
+        assert_eq!(kilobyte_field_in_bytes("MemTotal:  9 kB\nMemAvailable:   24 kB\n", "MemAvailable:"), Some(24_576.0));
+        assert_eq!(kilobyte_field_in_bytes("", "MemAvailable:"), None);
     }
 }

@@ -21,7 +21,7 @@ use std::sync::{Condvar, Mutex, MutexGuard, PoisonError};
 const WINDOW: u64 = 256;
 
 /// How far the jobs being started may run ahead of the one handed on, jobs; shuffling moves a job by less than that.
-const AHEAD: u64 = WINDOW / 2;
+const MAX_JOBS_AHEAD: u64 = WINDOW / 2;
 
 /// In which order jobs are started. It can change no result; that is what the second one is for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -50,7 +50,7 @@ impl<'a> Pool<'a> {
     /// When this machine has no thread to spare, or not the memory for one.
     pub fn start(threads: usize, jobs: u64, bytes: f64, stop: &'a AtomicBool) -> Result<Pool<'a>, Error> {
         let most = usize::try_from(jobs).unwrap_or(usize::MAX).clamp(1, threads.max(1));
-        Ok(Pool { threads: machine::threads(machine::room_for(most, bytes)?)?, order: Order::Plan, stop })
+        Ok(Pool { threads: machine::threads(machine::threads_fitting_memory(most, bytes)?)?, order: Order::Plan, stop })
     }
 
     /// The same with jobs started in this order.
@@ -101,7 +101,7 @@ where
     T: Send,
     W: FnMut(u64) -> Option<T>,
 {
-    in_order_within(AHEAD, jobs, pool, worker, take)
+    in_order_within(MAX_JOBS_AHEAD, jobs, pool, worker, take)
 }
 
 /// The same with at most `ahead` jobs started before the one handed on, for answers that are large.
@@ -120,22 +120,22 @@ where
     W: FnMut(u64) -> Option<T>,
 {
     let threads = &pool.threads;
-    let desk = Desk::new(jobs, threads.current_num_threads(), ahead);
+    let desk = Dispatcher::new(jobs, threads.current_num_threads(), ahead);
     threads.in_place_scope(|scope| {
         for _ in 0..threads.current_num_threads() {
             scope.spawn(|_| {
-                let _leaving = SignOff(&desk);
-                desk.work(pool, &mut worker());
+                let _leaving = WorkerExitGuard(&desk);
+                desk.run_jobs(pool, &mut worker());
             });
         }
-        let taken = desk.hand_on(take);
-        desk.change(|state| state.closed = true);
+        let taken = desk.deliver_in_order(take);
+        desk.update_and_notify(|state| state.closed = true);
         taken
     })
 }
 
 /// What the threads share.
-struct Desk<T> {
+struct Dispatcher<T> {
     jobs: Range<u64>,
     ahead: u64,
     state: Mutex<Queue<T>>,
@@ -155,10 +155,10 @@ struct Queue<T> {
     working: usize,
 }
 
-impl<T> Desk<T> {
-    fn new(jobs: Range<u64>, working: usize, ahead: u64) -> Desk<T> {
+impl<T> Dispatcher<T> {
+    fn new(jobs: Range<u64>, working: usize, ahead: u64) -> Dispatcher<T> {
         let state = Queue { claimed: 0, handed_on: 0, waiting: BTreeMap::new(), closed: false, working };
-        Desk { jobs, ahead, state: Mutex::new(state), changed: Condvar::new() }
+        Dispatcher { jobs, ahead, state: Mutex::new(state), changed: Condvar::new() }
     }
 
     fn len(&self) -> u64 {
@@ -174,10 +174,10 @@ impl<T> Desk<T> {
         self.changed.wait(state).unwrap_or_else(PoisonError::into_inner)
     }
 
-    fn work(&self, pool: &Pool, worker: &mut impl FnMut(u64) -> Option<T>) {
-        while let Some(position) = self.claim(pool) {
+    fn run_jobs(&self, pool: &Pool, worker: &mut impl FnMut(u64) -> Option<T>) {
+        while let Some(position) = self.claim_job(pool) {
             let answer = worker(self.jobs.start + position);
-            self.change(|state| {
+            self.update_and_notify(|state| {
                 state.closed |= answer.is_none();
                 state.waiting.extend(answer.map(|answer| (position, answer)));
             });
@@ -185,7 +185,7 @@ impl<T> Desk<T> {
     }
 
     /// The next position to work on; `None` when there is none left, or no more shall be started.
-    fn claim(&self, pool: &Pool) -> Option<u64> {
+    fn claim_job(&self, pool: &Pool) -> Option<u64> {
         let mut state = self.lock();
         loop {
             if state.closed || state.claimed == self.len() || pool.stop.load(Ordering::Relaxed) {
@@ -194,13 +194,13 @@ impl<T> Desk<T> {
             if state.claimed < state.handed_on + self.ahead {
                 let claimed = state.claimed;
                 state.claimed += 1;
-                return Some(position_of(claimed, self.len(), pool.order));
+                return Some(job_position(claimed, self.len(), pool.order));
             }
             state = self.wait(state);
         }
     }
 
-    fn hand_on<E>(&self, mut take: impl FnMut(T) -> Result<(), E>) -> Result<u64, E> {
+    fn deliver_in_order<E>(&self, mut take: impl FnMut(T) -> Result<(), E>) -> Result<u64, E> {
         let mut state = self.lock();
         while state.handed_on < self.len() {
             let turn = state.handed_on;
@@ -220,29 +220,29 @@ impl<T> Desk<T> {
     }
 
     /// Changes the state and tells all who wait for that.
-    fn change(&self, change: impl FnOnce(&mut Queue<T>)) {
+    fn update_and_notify(&self, change: impl FnOnce(&mut Queue<T>)) {
         change(&mut self.lock());
         self.changed.notify_all();
     }
 }
 
 /// Signs a thread off however it ends, so that the taker never waits for a thread that is gone.
-struct SignOff<'d, T>(&'d Desk<T>);
+struct WorkerExitGuard<'d, T>(&'d Dispatcher<T>);
 
-impl<T> Drop for SignOff<'_, T> {
+impl<T> Drop for WorkerExitGuard<'_, T> {
     fn drop(&mut self) {
-        self.0.change(|state| state.working -= 1);
+        self.0.update_and_notify(|state| state.working -= 1);
     }
 }
 
 /// The position that is started as the `claimed`-th. Shuffling stays within blocks, so that the next one due is always among
 /// those that may be started.
-fn position_of(claimed: u64, len: u64, order: Order) -> u64 {
+fn job_position(claimed: u64, len: u64, order: Order) -> u64 {
     match order {
         Order::Plan => claimed,
         Order::Shuffled(seed) => {
-            let start = claimed - claimed % AHEAD;
-            let mut block: Vec<u64> = (start..len.min(start + AHEAD)).collect();
+            let start = claimed - claimed % MAX_JOBS_AHEAD;
+            let mut block: Vec<u64> = (start..len.min(start + MAX_JOBS_AHEAD)).collect();
             block.sort_by_key(|&position| Key(seed).nth(position).0);
             block[(claimed - start) as usize]
         }
@@ -277,7 +277,7 @@ mod tests {
 
     #[test]
     fn a_shuffle_starts_each_job_once() {
-        let mut started: Vec<u64> = (0..600).map(|claimed| position_of(claimed, 600, Order::Shuffled(9))).collect();
+        let mut started: Vec<u64> = (0..600).map(|claimed| job_position(claimed, 600, Order::Shuffled(9))).collect();
         assert_ne!(started, (0..600).collect::<Vec<u64>>());
         started.sort_unstable();
         assert_eq!(started, (0..600).collect::<Vec<u64>>());

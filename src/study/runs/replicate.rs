@@ -200,7 +200,7 @@ impl<'s> Worker<'s> {
             stages: Vec::new(),
             note: String::new(),
         };
-        let mut run = guarded(&blank, |run| self.simulate(run, watch))?;
+        let mut run = run_catching_panics(&blank, |run| self.simulate(run, watch))?;
         if let Some(numbers) = &self.selection {
             run.metrics = numbers.iter().map(|number| run.metrics[(*number)?]).collect();
         }
@@ -249,10 +249,10 @@ impl<'s> Worker<'s> {
         let counts = ledger.map(|ledger| ledger.values(scratch.simulation.world())).unwrap_or_default();
         run.stages = counts.into_iter().map(|n| Some(n as f64)).collect();
         self.scratch = Some(scratch);
-        Some(self.bad_value(run).map_or((Status::Ok, String::new()), |note| (Status::NonFinite, note)))
+        Some(self.non_finite_note(run).map_or((Status::Ok, String::new()), |note| (Status::NonFinite, note)))
     }
 
-    fn bad_value(&self, run: &Run) -> Option<String> {
+    fn non_finite_note(&self, run: &Run) -> Option<String> {
         let bad = |value: &Option<f64>| value.is_some_and(|value| !value.is_finite());
         let of_run = run.metrics.iter().position(bad);
         let of_series = || self.dated[run.series.iter().position(bad)? % self.dated.len()];
@@ -261,7 +261,7 @@ impl<'s> Worker<'s> {
 }
 
 /// Runs `simulate` on a blank run, which stays blank if that fails; a panic is a failure like others.
-fn guarded(blank: &Run, simulate: impl FnOnce(&mut Run) -> Option<(Status, String)>) -> Option<Run> {
+fn run_catching_panics(blank: &Run, simulate: impl FnOnce(&mut Run) -> Option<(Status, String)>) -> Option<Run> {
     let mut run = blank.clone();
     let ended = catch_unwind(AssertUnwindSafe(|| simulate(&mut run)));
     let (status, note) = ended.unwrap_or_else(|payload| Some((Status::Panicked, said(payload.as_ref()))))?;
@@ -306,7 +306,7 @@ mod tests {
 
     #[test]
     fn a_panic_becomes_a_row_without_values() {
-        let panicked = guarded(&blank(), |run| {
+        let panicked = run_catching_panics(&blank(), |run| {
             run.metrics[0] = Some(1.0);
             panic!("money is not conserved at tick {}", 7);
         });
@@ -319,11 +319,11 @@ mod tests {
         let scenario = Scenario::load("../../scenarios/partnership.toml").expect("a shipped scenario");
         let stop = AtomicBool::new(false);
         let worker = Worker::new(&scenario, &stop).with_series(vec![Some(2), None]);
-        assert_eq!(worker.bad_value(&blank()), None);
+        assert_eq!(worker.non_finite_note(&blank()), None);
         for value in [f64::NAN, f64::INFINITY, f64::NEG_INFINITY].map(Some) {
             let (of_run, of_series) = (vec![value, None, None, None], vec![None, None, value, None]);
             for run in [Run { metrics: of_run, ..blank() }, Run { series: of_series, ..blank() }] {
-                assert!(worker.bad_value(&run).is_some_and(|note| note.ends_with("is not a finite number")));
+                assert!(worker.non_finite_note(&run).is_some_and(|note| note.ends_with("is not a finite number")));
             }
         }
     }
@@ -341,6 +341,6 @@ mod tests {
 
     #[test]
     fn a_run_that_was_given_up_is_no_row() {
-        assert_eq!(guarded(&blank(), |_| None), None);
+        assert_eq!(run_catching_panics(&blank(), |_| None), None);
     }
 }

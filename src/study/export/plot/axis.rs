@@ -24,7 +24,7 @@ impl Frame {
     }
 
     /// Whether they have a part in common.
-    pub fn meets(&self, other: &Frame) -> bool {
+    pub fn overlaps(&self, other: &Frame) -> bool {
         self.left < other.right && other.left < self.right && self.top < other.bottom && other.top < self.bottom
     }
 }
@@ -42,8 +42,8 @@ pub struct Scale {
 
 impl Scale {
     /// The scale that ends at `max` itself, wherever its last step is.
-    pub fn just(max: f64, most: u32) -> Scale {
-        let scale = Scale::to(max, most);
+    pub fn ending_at(max: f64, most: u32) -> Scale {
+        let scale = Scale::from_zero(max, most);
         let whole = (max / scale.step + 1e-9).floor();
         if max > 0.0 && whole >= 1.0 { Scale { max, ..scale } } else { scale }
     }
@@ -59,7 +59,7 @@ impl Scale {
     }
 
     /// The scale that reaches a round number from `max` on with at most `most` steps.
-    pub fn to(max: f64, most: u32) -> Scale {
+    pub fn from_zero(max: f64, most: u32) -> Scale {
         let max = if max.is_finite() && max > 0.0 { max } else { 1.0 };
         let mut power = 1.0;
         while power * f64::from(most) > max && power > 1e-12 {
@@ -79,9 +79,9 @@ impl Scale {
     /// steps.
     pub fn between(min: f64, max: f64, most: u32) -> Scale {
         if min.is_nan() || min >= 0.0 {
-            return Scale::to(max, most);
+            return Scale::from_zero(max, most);
         }
-        let step = Scale::to(max.max(0.0) - min, most).step;
+        let step = Scale::from_zero(max.max(0.0) - min, most).step;
         let max = step * (max.max(0.0) / step - 1e-9).ceil().max(0.0);
         // Never so little below 0 that two lines look like one.
         Scale { step, min: min.min(-0.06 * max), max }
@@ -96,7 +96,7 @@ impl Scale {
     pub fn ticks(&self) -> impl Iterator<Item = (f64, String)> {
         let millions = self.max.max(-self.min) >= 1e7;
         let (unit, suffix) = if millions { (1e6, "\u{a0}M") } else { (1.0, "") };
-        let places = decimals(self.step / unit);
+        let places = decimal_places(self.step / unit);
         let label = move |value: f64| (value, number::with_places(value / unit, places) + suffix);
         multiples(self.min, self.max, self.step).map(label)
     }
@@ -110,23 +110,23 @@ fn multiples(low: f64, high: f64, step: f64) -> impl Iterator<Item = f64> {
 
 /// A stretch of numbers that need not hold 0, for places along which something is looked at.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Reach {
+pub struct AxisRange {
     /// Its beginning.
     pub low: f64,
     /// Its end, above the beginning.
     pub high: f64,
 }
 
-impl Reach {
+impl AxisRange {
     /// The stretch that holds these numbers with a little room at both ends, as a part of its length.
-    pub fn of(values: impl Iterator<Item = f64> + Clone, room: f64) -> Reach {
+    pub fn covering(values: impl Iterator<Item = f64> + Clone, room: f64) -> AxisRange {
         let low = values.clone().fold(f64::INFINITY, f64::min);
         let high = values.fold(f64::NEG_INFINITY, f64::max);
         if !low.is_finite() || !high.is_finite() {
-            return Reach { low: 0.0, high: 1.0 };
+            return AxisRange { low: 0.0, high: 1.0 };
         }
         let room = if high > low { room * (high - low) } else { 0.5_f64.max(0.05 * high.abs()) };
-        Reach { low: low - room, high: high + room }
+        AxisRange { low: low - room, high: high + room }
     }
 
     /// Where a number lies between two places; one beyond the ends lies at the end.
@@ -136,8 +136,8 @@ impl Reach {
 
     /// Round numbers within it and their labels.
     pub fn ticks(&self, most: u32) -> Vec<(f64, String)> {
-        let step = Scale::to(self.high - self.low, most).step;
-        let places = decimals(step);
+        let step = Scale::from_zero(self.high - self.low, most).step;
+        let places = decimal_places(step);
         multiples(self.low, self.high, step).map(|value| (value, number::with_places(value, places))).collect()
     }
 
@@ -152,7 +152,7 @@ impl Reach {
 }
 
 /// The fewest digits after the point that write a step as it is.
-fn decimals(step: f64) -> usize {
+fn decimal_places(step: f64) -> usize {
     let exact =
         |places: &usize| format!("{step:.places$}").parse::<f64>().is_ok_and(|written| (written - step).abs() < 1e-6 * step);
     (0..12).find(exact).unwrap_or(12)
@@ -171,8 +171,8 @@ pub fn along(canvas: &mut Canvas, frame: Frame, scale: &Scale, unit: &str, what:
 }
 
 /// Level lines at the round numbers, and their labels to the left.
-pub fn upward(canvas: &mut Canvas, frame: Frame, scale: &Scale, unit: &str) {
-    level(canvas, frame, scale);
+pub fn draw_y_axis(canvas: &mut Canvas, frame: Frame, scale: &Scale, unit: &str) {
+    draw_y_grid(canvas, frame, scale);
     for (value, label) in scale.ticks() {
         let y = scale.at(value, frame.bottom, frame.top);
         canvas.text(&format!("{label}{unit}"), (frame.left - 7.0, y - SMALL * 0.55), Anchor::Right, NOTE);
@@ -180,7 +180,7 @@ pub fn upward(canvas: &mut Canvas, frame: Frame, scale: &Scale, unit: &str) {
 }
 
 /// Level lines at the round numbers.
-pub fn level(canvas: &mut Canvas, frame: Frame, scale: &Scale) {
+pub fn draw_y_grid(canvas: &mut Canvas, frame: Frame, scale: &Scale) {
     for (value, _) in scale.ticks() {
         let y = scale.at(value, frame.bottom, frame.top);
         let ink = if scale.min < 0.0 && value.abs() < 1e-9 * scale.step { PALE } else { GRID };
@@ -193,13 +193,12 @@ mod tests {
     use super::{Scale, round_within};
 
     fn labels(max: f64, most: u32) -> Vec<String> {
-        Scale::to(max, most).ticks().map(|(_, label)| label).collect()
+        Scale::from_zero(max, most).ticks().map(|(_, label)| label).collect()
     }
 
     #[test]
     fn round_numbers_lie_within_a_range_far_from_zero() {
-        let labels =
-            |low, high| Reach { low: low, high: high }.ticks(5).into_iter().map(|(_, label)| label).collect::<Vec<String>>();
+        let labels = |low, high| AxisRange { low, high }.ticks(5).into_iter().map(|(_, label)| label).collect::<Vec<String>>();
         assert_eq!(labels(1003.0, 1098.0), ["1\u{a0}020", "1\u{a0}040", "1\u{a0}060", "1\u{a0}080"]);
         assert_eq!(labels(-0.3, 0.55), ["\u{2212}0.2", "0.0", "0.2", "0.4"]);
         assert_eq!(labels(0.2, 0.8), ["0.2", "0.4", "0.6", "0.8"]);
@@ -218,12 +217,12 @@ mod tests {
         assert_eq!(both.ticks().map(|(_, label)| label).collect::<Vec<String>>(), ["\u{2212}0.5", "0.0", "0.5", "1.0"]);
         assert_eq!((both.at(-0.6, 10.0, 40.0), both.at(1.0, 10.0, 40.0)), (10.0, 40.0));
         assert!(Scale::between(-2.0, -1.0, 4).max.abs() < 1e-12);
-        let days: Vec<String> = Scale::just(730.0, 10).ticks().map(|(_, label)| label).collect();
-        assert_eq!((days.len(), days[7].as_str(), Scale::just(730.0, 10).max), (8, "700", 730.0));
+        let days: Vec<String> = Scale::ending_at(730.0, 10).ticks().map(|(_, label)| label).collect();
+        assert_eq!((days.len(), days[7].as_str(), Scale::ending_at(730.0, 10).max), (8, "700", 730.0));
         let months: Vec<String> = Scale::months(730.0 / 30.4375, 10).ticks().map(|(_, label)| label).collect();
         assert_eq!(months, ["0", "3", "6", "9", "12", "15", "18", "21", "24"]);
         for max in [1e-9, 0.3, 1.0, 9.99, 10.0, 1e7] {
-            let scale = Scale::to(max, 5);
+            let scale = Scale::from_zero(max, 5);
             assert!(scale.max >= max * (1.0 - 1e-6) && scale.max <= 2.6 * max, "{max}: {scale:?}");
         }
     }

@@ -5,7 +5,7 @@
 //! as large and the view box scales it down.
 
 use super::dashes::strokes;
-use super::style::{Ink, LEADING, LineStyle, MARGIN, Type, WHITE};
+use super::style::{Font, Ink, LEADING, LineStyle, MARGIN, WHITE};
 use crate::error::Error;
 use folkmoot_base::format;
 use folkmoot_base::text::{shortened, visible, visible_lines};
@@ -20,16 +20,16 @@ use std::fmt::Display;
 use std::sync::Once;
 
 /// Units of the SVG per point.
-const SCALE: f64 = 10.0;
+const UNITS_PER_POINT: f64 = 10.0;
 
 /// plotters writes this part of a font's size into the file.
-const SIZE_WRITTEN: f64 = 1.0 / 1.24;
+const FONT_SIZE_FACTOR: f64 = 1.0 / 1.24;
 
 /// plotters measures a font by its height from the lowest to the highest stroke; this is that height over the size.
-const HEIGHT: f64 = 1.362;
+const FONT_HEIGHT_PER_EM: f64 = 1.362;
 
 /// Letters that a text has in a picture at most.
-const LONGEST: usize = 1500;
+const MAX_TEXT_CHARS: usize = 1500;
 
 /// The typeface, regular and bold.
 pub const FONTS: [&[u8]; 2] = [include_bytes!("font/OpenSans-Regular.ttf"), include_bytes!("font/OpenSans-Bold.ttf")];
@@ -52,7 +52,7 @@ pub struct Canvas<'b> {
 }
 
 /// What stands in the file and not on the picture: its caption, and the line that gives it again.
-pub fn described(caption: &[String], command: &str) -> String {
+pub fn svg_description(caption: &[String], command: &str) -> String {
     format!("{} Again: {command}", caption.join(" "))
 }
 
@@ -60,30 +60,30 @@ pub fn described(caption: &[String], command: &str) -> String {
 ///
 /// # Errors
 /// When a shape or a text cannot be drawn.
-pub fn sheet(size: (f64, f64), title: &str, text: &str, draw: impl FnOnce(&mut Canvas)) -> Result<String, Error> {
+pub fn render_svg(size: (f64, f64), title: &str, text: &str, draw: impl FnOnce(&mut Canvas)) -> Result<String, Error> {
     register_fonts();
     let mut svg = String::new();
-    let units = ((size.0 * SCALE) as u32, (size.1 * SCALE) as u32);
+    let units = ((size.0 * UNITS_PER_POINT) as u32, (size.1 * UNITS_PER_POINT) as u32);
     let area = SVGBackend::with_string(&mut svg, units).into_drawing_area();
     let mut canvas = Canvas { area, wrong: None };
     canvas.fill_box((0.0, 0.0), size, WHITE);
     draw(&mut canvas);
     let presented = canvas.area.present();
-    canvas.note(presented);
+    canvas.record_error(presented);
     let wrong = canvas.wrong.take();
     drop(canvas);
-    wrong.map_or_else(|| Ok(scaled_down(&svg, size, units, title, text)), |what| Err(Error::Picture(what)))
+    wrong.map_or_else(|| Ok(finish_svg(&svg, size, units, title, text)), |what| Err(Error::Picture(what)))
 }
 
 /// Gives the SVG its printed size and its words for a screen reader.
-fn scaled_down(svg: &str, size: (f64, f64), units: (u32, u32), title: &str, text: &str) -> String {
+fn finish_svg(svg: &str, size: (f64, f64), units: (u32, u32), title: &str, text: &str) -> String {
     let old = format!("width=\"{}\" height=\"{}\"", units.0, units.1);
     let new = format!("role=\"img\" width=\"{}\" height=\"{}\"", size.0, size.1);
-    let words = format!("<title>{}</title>\n<desc>{}</desc>\n", escaped(title), escaped(text));
+    let words = format!("<title>{}</title>\n<desc>{}</desc>\n", escape_xml(title), escape_xml(text));
     svg.replacen(&old, &new, 1).replacen(">\n", &format!(">\n{words}"), 1)
 }
 
-fn escaped(text: &str) -> String {
+fn escape_xml(text: &str) -> String {
     visible_lines(text).replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;")
 }
 
@@ -100,10 +100,10 @@ fn register_fonts() {
 impl Canvas<'_> {
     /// A line through points.
     pub fn line(&mut self, points: &[(f64, f64)], width: f64, ink: Ink) {
-        let stroke_width = (width * SCALE) as u32;
-        let points: Vec<(i32, i32)> = points.iter().map(|&point| place(point)).collect();
+        let stroke_width = (width * UNITS_PER_POINT) as u32;
+        let points: Vec<(i32, i32)> = points.iter().map(|&point| to_backend_coordinates(point)).collect();
         let style = ShapeStyle { color: colour(ink), filled: false, stroke_width };
-        self.note(self.area.draw(&PathElement::new(points, style)));
+        self.record_error(self.area.draw(&PathElement::new(points, style)));
     }
 
     /// The same with gaps: `dash` holds the lengths of strokes and gaps in turn.
@@ -118,13 +118,15 @@ impl Canvas<'_> {
 
     /// The inside of an outline.
     pub fn fill(&mut self, outline: &[(f64, f64)], ink: Ink) {
-        let points: Vec<(i32, i32)> = outline.iter().map(|&point| place(point)).collect();
-        self.note(self.area.draw(&Polygon::new(points, filled(ink))));
+        let points: Vec<(i32, i32)> = outline.iter().map(|&point| to_backend_coordinates(point)).collect();
+        self.record_error(self.area.draw(&Polygon::new(points, fill_style(ink))));
     }
 
     /// A filled rectangle.
     pub fn fill_box(&mut self, corner: (f64, f64), opposite: (f64, f64), ink: Ink) {
-        self.note(self.area.draw(&Rectangle::new([place(corner), place(opposite)], filled(ink))));
+        self.record_error(
+            self.area.draw(&Rectangle::new([to_backend_coordinates(corner), to_backend_coordinates(opposite)], fill_style(ink))),
+        );
     }
 
     /// The edge of a rectangle.
@@ -134,35 +136,39 @@ impl Canvas<'_> {
 
     /// A filled disc.
     pub fn dot(&mut self, centre: (f64, f64), radius: f64, ink: Ink) {
-        self.note(self.area.draw(&Circle::new(place(centre), (radius * SCALE) as i32, filled(ink))));
+        self.record_error(self.area.draw(&Circle::new(
+            to_backend_coordinates(centre),
+            (radius * UNITS_PER_POINT) as i32,
+            fill_style(ink),
+        )));
     }
 
     /// One line of text; `at` is the side of its top.
-    pub fn text(&mut self, text: &str, at: (f64, f64), side: Anchor, look: Type) {
+    pub fn text(&mut self, text: &str, at: (f64, f64), side: Anchor, look: Font) {
         let h = match side {
             Anchor::Left => HPos::Left,
             Anchor::Middle => HPos::Center,
             Anchor::Right => HPos::Right,
         };
-        let style = style(look).pos(Pos::new(h, VPos::Top));
+        let style = text_style(look).pos(Pos::new(h, VPos::Top));
         // XML refuses a control character, and the whole picture with it.
-        let text = shortened(&visible(text), LONGEST).into_owned();
-        self.note(self.area.draw(&Text::new(text, place(at), style)));
+        let text = shortened(&visible(text), MAX_TEXT_CHARS).into_owned();
+        self.record_error(self.area.draw(&Text::new(text, to_backend_coordinates(at), style)));
     }
 
     /// Lines of text from the left margin on, the first of them at `top`.
-    pub fn lines(&mut self, lines: &[String], top: f64, look: Type) {
+    pub fn lines(&mut self, lines: &[String], top: f64, look: Font) {
         self.lines_at(lines, (MARGIN, top), Anchor::Left, look);
     }
 
     /// Writes lines of text one below the other, the first anchored at `at`.
-    pub fn lines_at(&mut self, lines: &[String], at: (f64, f64), anchor: Anchor, look: Type) {
+    pub fn lines_at(&mut self, lines: &[String], at: (f64, f64), anchor: Anchor, look: Font) {
         for (idx, line) in lines.iter().enumerate() {
             self.text(line, (at.0, at.1 + idx as f64 * look.size * LEADING), anchor, look);
         }
     }
 
-    fn note<E: Display>(&mut self, drawn: Result<(), E>) {
+    fn record_error<E: Display>(&mut self, drawn: Result<(), E>) {
         if let Err(error) = drawn {
             self.wrong.get_or_insert_with(|| error.to_string());
         }
@@ -170,22 +176,24 @@ impl Canvas<'_> {
 }
 
 /// Height of lines of text, points.
-pub fn height_of(lines: &[String], look: Type) -> f64 {
+pub fn height_of(lines: &[String], look: Font) -> f64 {
     lines.len() as f64 * look.size * LEADING
 }
 
 /// Width of a line of text, points.
-pub fn width_of(text: &str, look: Type) -> f64 {
+pub fn width_of(text: &str, look: Font) -> f64 {
     register_fonts();
-    let measured = style(look).font.box_size(text);
-    measured.map_or(0.6 * look.size * text.chars().count() as f64, |(width, _)| f64::from(width) * SIZE_WRITTEN * HEIGHT / SCALE)
+    let measured = text_style(look).font.box_size(text);
+    measured.map_or(0.6 * look.size * text.chars().count() as f64, |(width, _)| {
+        f64::from(width) * FONT_SIZE_FACTOR * FONT_HEIGHT_PER_EM / UNITS_PER_POINT
+    })
 }
 
 /// Breaks text between words into lines no wider than `width`; a word that is wider is broken too.
-pub fn wrapped(text: &str, width: f64, look: Type) -> Vec<String> {
+pub fn wrap_text(text: &str, width: f64, look: Font) -> Vec<String> {
     let mut lines: Vec<String> = Vec::new();
-    let text = shortened(&visible_lines(text), LONGEST).split_ascii_whitespace().collect::<Vec<&str>>().join(" ");
-    for word in format::words(&text).into_iter().filter(|word| !word.is_empty()).flat_map(|word| broken(word, width, look)) {
+    let text = shortened(&visible_lines(text), MAX_TEXT_CHARS).split_ascii_whitespace().collect::<Vec<&str>>().join(" ");
+    for word in format::words(&text).into_iter().filter(|word| !word.is_empty()).flat_map(|word| break_word(word, width, look)) {
         match lines.last_mut() {
             Some(line) if width_of(&format!("{line} {word}"), look) <= width => {
                 line.push(' ');
@@ -198,7 +206,7 @@ pub fn wrapped(text: &str, width: f64, look: Type) -> Vec<String> {
 }
 
 /// A word in parts no wider than `width`.
-fn broken(word: &str, width: f64, look: Type) -> Vec<String> {
+fn break_word(word: &str, width: f64, look: Font) -> Vec<String> {
     let mut parts = vec![String::new()];
     for letter in word.chars() {
         let part = parts.last_mut().expect("there is a first part");
@@ -211,21 +219,21 @@ fn broken(word: &str, width: f64, look: Type) -> Vec<String> {
     parts
 }
 
-fn style(look: Type) -> TextStyle<'static> {
+fn text_style(look: Font) -> TextStyle<'static> {
     let weight = if look.bold { FontStyle::Bold } else { FontStyle::Normal };
-    let font = ("sans-serif", look.size * SCALE / SIZE_WRITTEN, weight).into_font();
+    let font = ("sans-serif", look.size * UNITS_PER_POINT / FONT_SIZE_FACTOR, weight).into_font();
     TextStyle { color: colour(look.ink).to_backend_color(), ..TextStyle::from(font) }
 }
 
-fn place(point: (f64, f64)) -> (i32, i32) {
-    ((point.0 * SCALE).round() as i32, (point.1 * SCALE).round() as i32)
+fn to_backend_coordinates(point: (f64, f64)) -> (i32, i32) {
+    ((point.0 * UNITS_PER_POINT).round() as i32, (point.1 * UNITS_PER_POINT).round() as i32)
 }
 
 fn colour(ink: Ink) -> RGBAColor {
     RGBAColor(ink.0, ink.1, ink.2, ink.3)
 }
 
-fn filled(ink: Ink) -> ShapeStyle {
+fn fill_style(ink: Ink) -> ShapeStyle {
     ShapeStyle { color: colour(ink), filled: true, stroke_width: 0 }
 }
 
@@ -234,7 +242,7 @@ mod tests {
     use super::*;
     use crate::export::plot::style::NAME;
 
-    const LOOK: Type = Type { size: 10.0, ..NAME };
+    const LOOK: Font = Font { size: 10.0, ..NAME };
 
     #[test]
     fn the_fonts_are_read_and_bold_is_wider() {
@@ -242,17 +250,17 @@ mod tests {
         for (style, bytes) in [FontStyle::Normal, FontStyle::Bold].into_iter().zip(FONTS) {
             assert!(plotters::style::register_font("proof", style, bytes).is_ok());
         }
-        assert!(width_of("quorum", Type { bold: true, ..LOOK }) > width_of("quorum", LOOK));
+        assert!(width_of("quorum", Font { bold: true, ..LOOK }) > width_of("quorum", LOOK));
     }
 
     #[test]
     fn lines_stay_within_their_width_and_lose_no_word() {
         let text = "Do 72 hours of optimistic review protect six organisations?";
-        let lines = wrapped(text, 120.0, LOOK);
+        let lines = wrap_text(text, 120.0, LOOK);
         assert!(lines.len() > 1 && lines.iter().all(|line| width_of(line, LOOK) <= 120.0));
         assert_eq!(lines.join(" "), text);
         let word = "a_word_that_is_too_long_for_any_line";
-        let lines = wrapped(word, 120.0, LOOK);
+        let lines = wrap_text(word, 120.0, LOOK);
         assert!(lines.len() > 1 && lines.iter().all(|line| width_of(line, LOOK) <= 120.0));
         assert_eq!(lines.concat(), word);
     }
@@ -263,8 +271,8 @@ mod tests {
         for text in
             ["a\u{1}b\u{1b}[31m", "\u{9b}\u{202e}\u{fffe}", "<script>&amp;]]>", "山田 👩‍🌾 Zoe\u{308}", "", "two\nlines", &long]
         {
-            let svg = sheet((200.0, 100.0), text, text, |canvas| {
-                wrapped(text, 100.0, LOOK).iter().for_each(|line| canvas.text(line, (1.0, 1.0), Anchor::Left, LOOK));
+            let svg = render_svg((200.0, 100.0), text, text, |canvas| {
+                wrap_text(text, 100.0, LOOK).iter().for_each(|line| canvas.text(line, (1.0, 1.0), Anchor::Left, LOOK));
                 canvas.text(text, (1.0, 1.0), Anchor::Middle, LOOK);
             });
             let svg = svg.unwrap_or_else(|error| panic!("{text:?}: {error}"));

@@ -8,8 +8,8 @@
 //! ```
 
 use super::axis::Frame;
-use super::legend::{self, Sign, What};
-use super::panel::{self, NUMBERS, headed};
+use super::legend::{self, LegendEntry, LegendSymbol};
+use super::panel::{self, Y_TICK_WIDTH, draw_heading};
 use super::scenario_page::Page;
 use super::titles;
 use super::{Story, delays, error_rates, ribbon};
@@ -17,7 +17,7 @@ use super::{Story, delays, error_rates, ribbon};
 const BACKLOG: &str = "backlog";
 
 /// Heights of the panels.
-const HEIGHTS: [f64; 3] = [180.0, 190.0, 90.0];
+const PANEL_HEIGHTS: [f64; 3] = [180.0, 190.0, 90.0];
 
 /// The picture of a story.
 pub fn page<'s>(story: &'s Story) -> Page<'s> {
@@ -34,17 +34,21 @@ pub fn page<'s>(story: &'s Story) -> Page<'s> {
             "Dots are {dots}. Red: mean over runs with its 95 % interval, also in brackets. Shares leave out what was submitted \
              too late to be decided."
         ),
-        rows: HEIGHTS.map(panel::row).to_vec(),
+        rows: PANEL_HEIGHTS.map(panel::row).to_vec(),
         draw: Box::new(move |canvas, rows| {
-            let room = headed(canvas, rows[0], "How long do decisions take?", "each run has one value; bars count runs");
+            let room = draw_heading(canvas, rows[0], "How long do decisions take?", "each run has one value; bars count runs");
             delays::draw(canvas, room, story);
             let note = "good proposals that were blocked, share of those submitted";
-            let room = headed(canvas, rows[1], "What goes wrong?", note);
-            error_rates::draw(canvas, Frame { left: room.left + NUMBERS, ..room }, story);
-            let room = headed(canvas, rows[2], "How much is waiting?", "proposals open");
-            let frame = Frame { left: room.left + NUMBERS, ..room };
+            let room = draw_heading(canvas, rows[1], "What goes wrong?", note);
+            error_rates::draw(canvas, Frame { left: room.left + Y_TICK_WIDTH, ..room }, story);
+            let room = draw_heading(canvas, rows[2], "How much is waiting?", "proposals open");
+            let frame = Frame { left: room.left + Y_TICK_WIDTH, ..room };
             // No median: where few things wait it jumps between whole numbers.
-            legend::up_to(canvas, (frame.right, frame.top - 25.0), &[What::Mean, What::Half, What::Most].map(Sign::of));
+            legend::draw_right_aligned(
+                canvas,
+                (frame.right, frame.top - 25.0),
+                &[LegendSymbol::Mean, LegendSymbol::Half, LegendSymbol::Most].map(LegendEntry::new),
+            );
             ribbon::draw(canvas, frame, story.series(BACKLOG), None, "no reporting date");
         }),
     }

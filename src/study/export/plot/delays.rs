@@ -6,38 +6,38 @@ use super::style::{GREY, LIGHT_BLUE, NAME, NOTE, RED, SMALL, TEXT, VALUE};
 use super::{Story, interval_rows, number::Notation, panel};
 
 /// What is drawn, and what it is called.
-const ROWS: [(&str, &str); 2] =
+const DELAY_METRICS: [(&str, &str); 2] =
     [("delay_median_days", "half of all decisions take no longer than"), ("delay_p90_days", "nine in ten take no longer than")];
 
 /// Space for the interval under a histogram.
-const FOOT: f64 = 30.0;
+const FOOTER_HEIGHT: f64 = 30.0;
 
 /// Draws it into the frame.
 pub fn draw(canvas: &mut Canvas, frame: Frame, story: &Story) {
-    let longest = ROWS.iter().flat_map(|(id, _)| story.kept.of(id)).flatten().fold(0.0, |a: f64, &b| a.max(b));
-    if ROWS.iter().all(|(id, _)| story.summary(id).is_none()) {
-        return panel::nothing(canvas, frame, "no decision in any run");
+    let longest = DELAY_METRICS.iter().flat_map(|(id, _)| story.kept.of(id)).flatten().fold(0.0, |a: f64, &b| a.max(b));
+    if DELAY_METRICS.iter().all(|(id, _)| story.summary(id).is_none()) {
+        return panel::draw_placeholder(canvas, frame, "no decision in any run");
     }
     // The bar of the longest delay has its place too.
-    let scale = Scale::to(longest + width(&Scale::to(longest, 6), story), 6);
+    let scale = Scale::from_zero(longest + bin_width(&Scale::from_zero(longest, 6), story), 6);
     along(canvas, frame, &scale, "", "days from submission to decision");
-    let height = (frame.bottom - frame.top) / ROWS.len() as f64;
-    for (idx, (id, name)) in ROWS.iter().enumerate() {
+    let height = (frame.bottom - frame.top) / DELAY_METRICS.len() as f64;
+    for (idx, (id, name)) in DELAY_METRICS.iter().enumerate() {
         let top = frame.top + idx as f64 * height;
-        row(canvas, Frame { top, bottom: top + height, ..frame }, &scale, story, (id, name));
+        draw_histogram(canvas, Frame { top, bottom: top + height, ..frame }, &scale, story, (id, name));
     }
 }
 
 /// Width of a bar, days. Bars stand on multiples of it, and none is finer than a tick: delays are whole ticks.
-fn width(scale: &Scale, story: &Story) -> f64 {
+fn bin_width(scale: &Scale, story: &Story) -> f64 {
     (scale.step / 10.0).max(story.scenario.clock.days_per_tick())
 }
 
-fn row(canvas: &mut Canvas, frame: Frame, scale: &Scale, story: &Story, (id, name): (&str, &str)) {
+fn draw_histogram(canvas: &mut Canvas, frame: Frame, scale: &Scale, story: &Story, (id, name): (&str, &str)) {
     let values: Vec<f64> = story.kept.of(id).iter().flatten().copied().collect();
-    let base = frame.bottom - FOOT;
+    let base = frame.bottom - FOOTER_HEIGHT;
     let tallest = base - frame.top - TEXT * 1.9;
-    let width = width(scale, story);
+    let width = bin_width(scale, story);
     let mut bars = vec![0_usize; (scale.max / width).round() as usize + 1];
     let last = bars.len() - 1;
     values.iter().for_each(|value| bars[((value / width).round() as usize).min(last)] += 1);

@@ -2,13 +2,13 @@
 //! scenario.
 
 use super::axis::Frame;
-use super::canvas::{Canvas, described, height_of, sheet, wrapped};
+use super::canvas::{Canvas, height_of, render_svg, svg_description, wrap_text};
 use super::style::{HEAD, MARGIN, NOTE, QUESTION, WIDTH};
 use crate::error::Error;
 use crate::export::Picture;
 
 /// Space between two rooms.
-const BETWEEN: f64 = 24.0;
+const ROW_GAP: f64 = 24.0;
 
 /// Draws it as SVG with rooms of these heights, points, which `draw` fills; `signs` says what its signs mean.
 ///
@@ -21,17 +21,17 @@ pub fn draw(
     draw: impl FnOnce(&mut Canvas, &[Frame]),
 ) -> Result<String, Error> {
     let width = WIDTH - 2.0 * MARGIN;
-    let (title, question) = (wrapped(&picture.title, width, HEAD), wrapped(&picture.question, width, QUESTION));
-    let caption = wrapped(&format!("{} {signs}", picture.note), width, NOTE);
+    let (title, question) = (wrap_text(&picture.title, width, HEAD), wrap_text(&picture.question, width, QUESTION));
+    let caption = wrap_text(&format!("{} {signs}", picture.note), width, NOTE);
     let under_title = MARGIN - 8.0 + height_of(&title, HEAD) + 2.0;
     let mut top = under_title + height_of(&question, QUESTION) + 18.0;
     let mut rooms = Vec::new();
     for height in heights {
         rooms.push(Frame { left: MARGIN, top, right: WIDTH - MARGIN, bottom: top + height });
-        top += height + BETWEEN;
+        top += height + ROW_GAP;
     }
     let size = (WIDTH, (top + height_of(&caption, NOTE) + MARGIN - 6.0).ceil());
-    sheet(size, &picture.title, &described(&caption, picture.command), |canvas| {
+    render_svg(size, &picture.title, &svg_description(&caption, picture.command), |canvas| {
         canvas.lines(&title, MARGIN - 8.0, HEAD);
         canvas.lines(&question, under_title, QUESTION);
         canvas.lines(&caption, top - 4.0, NOTE);

@@ -6,16 +6,16 @@
 
 use super::axis::{Frame, Scale, along};
 use super::canvas::{Anchor, Canvas, width_of};
-use super::group_styles::foremost;
+use super::group_styles::top_indices;
 use super::labels::shortened;
 use super::number::Notation;
 use super::panel;
-use super::style::{COVERS, Ink, NAME, NOTE, SMALL, TEXT, THICK, VALUE, WHITE};
+use super::style::{BAND_OPACITIES, Ink, NAME, NOTE, SMALL, TEXT, THICK, VALUE, WHITE};
 use folkmoot_base::stats::Summary;
 
 /// Most things that are drawn, and the height of each.
-pub const MOST: usize = 12;
-const HEIGHT: f64 = 24.0;
+pub const MAX_ROWS: usize = 12;
+const ROW_HEIGHT: f64 = 24.0;
 
 /// One of the things.
 pub struct Span {
@@ -28,7 +28,7 @@ pub struct Span {
 }
 
 /// How they are shown.
-pub struct Across<'w> {
+pub struct ValueAxis<'w> {
     /// How values are written.
     pub measure: Notation,
     /// What stands at the numbers of the axis.
@@ -41,17 +41,17 @@ pub struct Across<'w> {
 
 /// Height that `n` things take, points.
 pub fn height(n: usize) -> f64 {
-    HEIGHT * (n.min(MOST + 1) as f64).max(3.0)
+    ROW_HEIGHT * (n.min(MAX_ROWS + 1) as f64).max(3.0)
 }
 
 /// Draws them in the order given; the largest, and a word on the others, where there are too many.
-pub fn draw(canvas: &mut Canvas, room: Frame, spans: &[Span], across: &Across) {
+pub fn draw(canvas: &mut Canvas, room: Frame, spans: &[Span], across: &ValueAxis) {
     if spans.iter().all(|span| span.summary.is_none()) {
-        return panel::nothing(canvas, room, across.why);
+        return panel::draw_placeholder(canvas, room, across.why);
     }
-    let (shown, rest) = largest(spans);
+    let (shown, rest) = split_off_largest(spans);
     let names = shown.iter().map(|span| width_of(&span.label, NAME)).fold(0.0, f64::max).min(0.4 * (room.right - room.left));
-    let values = shown.iter().map(|span| width_of(&value(span, across), VALUE)).fold(0.0, f64::max);
+    let values = shown.iter().map(|span| width_of(&value_label(span, across), VALUE)).fold(0.0, f64::max);
     let frame = Frame { left: room.left + names + 16.0, right: room.right - values - 12.0, ..room };
     let ends = shown.iter().filter_map(|span| span.summary.as_ref()).flat_map(|s| [s.q95, ends(s).1]);
     let factor = across.measure.factor;
@@ -64,25 +64,25 @@ pub fn draw(canvas: &mut Canvas, room: Frame, spans: &[Span], across: &Across) {
     for (idx, (span, label)) in shown.iter().zip(shortened(&labels, names, NAME)).enumerate() {
         let y = frame.top + (idx as f64 + 0.5) * row;
         canvas.text(&label, (frame.left - 10.0, y - TEXT * 0.55), Anchor::Right, NAME);
-        mark(canvas, span, y, |value| scale.at(factor * value, frame.left, frame.right));
+        draw_span(canvas, span, y, |value| scale.at(factor * value, frame.left, frame.right));
         let look = if span.summary.is_some() { VALUE } else { NOTE };
-        canvas.text(&value(span, across), (frame.right + 12.0, y - SMALL * 0.55), Anchor::Left, look);
+        canvas.text(&value_label(span, across), (frame.right + 12.0, y - SMALL * 0.55), Anchor::Left, look);
     }
     if !rest.is_empty() {
         let y = frame.bottom - row / 2.0 - SMALL * 0.55;
-        let text = remark(&rest, across);
+        let text = omitted_rows_note(&rest, across);
         let left = frame.left + 6.0;
         canvas.fill_box((left - 2.0, y - 2.0), (left + width_of(&text, NOTE) + 2.0, y + SMALL + 5.0), WHITE);
         canvas.text(&text, (left, y), Anchor::Left, NOTE);
     }
 }
 
-fn mark(canvas: &mut Canvas, span: &Span, y: f64, x: impl Fn(f64) -> f64) {
+fn draw_span(canvas: &mut Canvas, span: &Span, y: f64, x: impl Fn(f64) -> f64) {
     let Some(summary) = &span.summary else { return };
     let [ink, band] = span.inks;
     let half = 5.0;
-    for (low, high, cover) in [(summary.q05, summary.q95, COVERS[0]), (summary.q25, summary.q75, COVERS[1])] {
-        canvas.fill_box((x(low), y - half), (x(high), y + half), band.faint(cover));
+    for (low, high, cover) in [(summary.q05, summary.q95, BAND_OPACITIES[0]), (summary.q25, summary.q75, BAND_OPACITIES[1])] {
+        canvas.fill_box((x(low), y - half), (x(high), y + half), band.with_opacity(cover));
     }
     mean(canvas, summary, y, ink, x);
 }
@@ -98,7 +98,7 @@ pub fn mean(canvas: &mut Canvas, summary: &Summary, y: f64, ink: Ink, x: impl Fn
     canvas.dot((x(summary.mean), y), 3.2, ink);
 }
 
-fn value(span: &Span, across: &Across) -> String {
+fn value_label(span: &Span, across: &ValueAxis) -> String {
     span.summary.as_ref().map_or_else(|| "no value".to_owned(), |summary| across.measure.words(summary))
 }
 
@@ -108,14 +108,14 @@ pub fn ends(summary: &Summary) -> (f64, f64) {
 }
 
 /// Those that are drawn, in their order, and the others.
-fn largest(spans: &[Span]) -> (Vec<&Span>, Vec<&Span>) {
+fn split_off_largest(spans: &[Span]) -> (Vec<&Span>, Vec<&Span>) {
     let means: Vec<f64> = spans.iter().map(|span| span.summary.map_or(f64::NEG_INFINITY, |summary| summary.mean)).collect();
-    let shown = foremost(&means, MOST);
+    let shown = top_indices(&means, MAX_ROWS);
     let rest = (0..spans.len()).filter(|idx| !shown.contains(idx)).map(|idx| &spans[idx]).collect();
     (shown.into_iter().map(|idx| &spans[idx]).collect(), rest)
 }
 
-fn remark(rest: &[&Span], across: &Across) -> String {
+fn omitted_rows_note(rest: &[&Span], across: &ValueAxis) -> String {
     let least = rest.iter().filter_map(|span| span.summary).max_by(|a, b| a.mean.total_cmp(&b.mean));
     match least {
         Some(summary) => {

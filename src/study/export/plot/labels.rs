@@ -3,13 +3,13 @@
 
 use super::axis::Frame;
 use super::canvas::{Anchor, Canvas, width_of};
-use super::style::{LineStyle, SMALL, THICK, THIN, Type, WORD};
+use super::style::{Font, LineStyle, SMALL, THICK, THIN, WORD};
 use folkmoot_base::text;
 
 /// Space right of a frame that the signs before the words take.
-const SIGNS: f64 = 38.0;
+const LEADER_WIDTH: f64 = 38.0;
 /// Distance between two words.
-const APART: f64 = 14.0;
+const MIN_LABEL_GAP: f64 = 14.0;
 
 /// A word at the end of a line.
 pub struct Label {
@@ -23,27 +23,27 @@ pub struct Label {
 
 /// Space that words right of a frame need, at most `most`, points.
 pub fn width<'t>(texts: impl Iterator<Item = &'t str>, most: f64) -> f64 {
-    (SIGNS + texts.map(|text| width_of(text, WORD)).fold(0.0, f64::max)).min(most)
+    (LEADER_WIDTH + texts.map(|text| width_of(text, WORD)).fold(0.0, f64::max)).min(most)
 }
 
 /// Draws labels right of a frame, in a space of this width.
 pub fn draw(canvas: &mut Canvas, frame: Frame, width: f64, mut labels: Vec<Label>) {
     labels.sort_by(|a, b| a.y.total_cmp(&b.y));
     let ends: Vec<f64> = labels.iter().map(|label| label.y).collect();
-    let places = apart(&ends, APART, (frame.top, frame.bottom));
+    let places = spread_positions(&ends, MIN_LABEL_GAP, (frame.top, frame.bottom));
     let texts: Vec<&str> = labels.iter().map(|label| label.text.as_str()).collect();
-    let texts = shortened(&texts, width - SIGNS, WORD);
+    let texts = shortened(&texts, width - LEADER_WIDTH, WORD);
     for ((label, text), y) in labels.iter().zip(&texts).zip(places) {
         let x = |offset: f64| frame.right + offset;
         canvas.line(&[(x(2.0), label.y), (x(4.0), label.y), (x(12.0), y), (x(14.0), y)], THIN, label.look.ink);
         canvas.dashed(&[(x(14.0), y), (x(32.0), y)], THICK, label.look);
-        canvas.text(text, (x(SIGNS), y - SMALL * 0.55), Anchor::Left, WORD);
+        canvas.text(text, (x(LEADER_WIDTH), y - SMALL * 0.55), Anchor::Left, WORD);
     }
 }
 
 /// Places in the same order, each as near as it can be to where it wants to be, `least` apart and between two bounds if there
 /// is room.
-fn apart(wanted: &[f64], least: f64, bounds: (f64, f64)) -> Vec<f64> {
+fn spread_positions(wanted: &[f64], least: f64, bounds: (f64, f64)) -> Vec<f64> {
     // Places that touch form a block around the mean of what they want; a block that touches the next joins it.
     let mut blocks: Vec<(f64, usize)> = Vec::new();
     let long = |n: usize| n as f64 * least;
@@ -68,16 +68,16 @@ fn apart(wanted: &[f64], least: f64, bounds: (f64, f64)) -> Vec<f64> {
 }
 
 /// Where a name that is too long loses its middle: the part of what is kept that stands at its end.
-const TAILS: [f64; 4] = [0.33, 0.0, 0.5, 0.66];
+const TAIL_FRACTIONS: [f64; 4] = [0.33, 0.0, 0.5, 0.66];
 
 /// Names no wider than `width`: what is too much is left out, so that names that differ still do if that is possible.
-pub fn shortened(names: &[&str], width: f64, look: Type) -> Vec<String> {
-    let with = |tail: f64| -> Vec<String> { names.iter().map(|name| cut(name, width, look, tail)).collect() };
+pub fn shortened(names: &[&str], width: f64, look: Font) -> Vec<String> {
+    let with = |tail: f64| -> Vec<String> { names.iter().map(|name| elide_middle(name, width, look, tail)).collect() };
     let differ = |cut: &Vec<String>| (0..names.len()).all(|a| (0..a).all(|b| cut[a] != cut[b] || names[a] == names[b]));
-    TAILS.into_iter().map(with).find(differ).unwrap_or_else(|| with(TAILS[0]))
+    TAIL_FRACTIONS.into_iter().map(with).find(differ).unwrap_or_else(|| with(TAIL_FRACTIONS[0]))
 }
 
-fn cut(name: &str, width: f64, look: Type, tail: f64) -> String {
+fn elide_middle(name: &str, width: f64, look: Font, tail: f64) -> String {
     if width_of(name, look) <= width {
         return name.to_owned();
     }
@@ -106,9 +106,9 @@ mod tests {
             (vec![20.0, 40.0, 41.0, 42.0], vec![20.0, 31.0, 41.0, 51.0]),
             (vec![], vec![]),
         ] {
-            assert_eq!(apart(&wanted, 10.0, (0.0, 100.0)), places, "{wanted:?}");
+            assert_eq!(spread_positions(&wanted, 10.0, (0.0, 100.0)), places, "{wanted:?}");
         }
-        let many = apart(&[50.0; 20], 10.0, (0.0, 100.0));
+        let many = spread_positions(&[50.0; 20], 10.0, (0.0, 100.0));
         assert!(many.windows(2).all(|pair| pair[1] - pair[0] > 9.99), "{many:?}");
     }
 

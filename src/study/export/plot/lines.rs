@@ -3,16 +3,16 @@
 use super::axis::{Frame, Scale};
 use super::canvas::Canvas;
 use super::labels::{self, Label};
-use super::over_time::{Ground, last_day};
-use super::panel::NUMBERS;
-use super::style::{LineStyle, OTHERS, THICK, THIN};
+use super::over_time::{TimeAxes, last_day};
+use super::panel::Y_TICK_WIDTH;
+use super::style::{LineStyle, OTHER_GROUPS_STYLE, THICK, THIN};
 use crate::folder::Date;
 
 /// Cover of a band, which lies on others.
-const COVER: f64 = 0.12;
+const BAND_OPACITY: f64 = 0.12;
 
 /// Most space for names beside a panel.
-const NAMES: f64 = 175.0;
+const MAX_LABEL_WIDTH: f64 = 175.0;
 
 /// One of several things.
 pub struct Line {
@@ -34,7 +34,7 @@ enum Emphasis {
 }
 
 impl Line {
-    fn part(&self) -> Emphasis {
+    fn emphasis(&self) -> Emphasis {
         let mut means = self.dates.iter().filter_map(|date| date.mean).peekable();
         match (means.peek().is_some(), means.all(|mean| mean.abs() < 1e-12), self.look) {
             (false, _, _) => Emphasis::Absent,
@@ -44,14 +44,14 @@ impl Line {
         }
     }
 
-    fn end(&self) -> Option<(f64, f64)> {
+    fn last_point(&self) -> Option<(f64, f64)> {
         self.dates.iter().rev().find_map(|date| Some((date.day, date.mean?)))
     }
 }
 
 /// Space that the names need beside the panel, points.
-pub fn beside(lines: &[Line]) -> f64 {
-    labels::width(texts(lines).iter().map(String::as_str), NAMES)
+pub fn label_width(lines: &[Line]) -> f64 {
+    labels::width(label_texts(lines).iter().map(String::as_str), MAX_LABEL_WIDTH)
 }
 
 /// Draws lines of shares, with their names in a space of this width; nothing where none has a value.
@@ -60,26 +60,26 @@ pub fn draw(canvas: &mut Canvas, room: Frame, lines: &[Line], beside: f64) {
     let Some(last) = last_day(all) else { return };
     let most = lines.iter().flat_map(|line| &line.dates).flat_map(|date| [date.mean, date.quantiles.map(|q| q[3])]);
     let most = most.flatten().fold(0.05, f64::max);
-    let frame = Frame { left: room.left + NUMBERS, right: room.right - beside, ..room };
-    let ground = Ground::new(frame, last, Scale::to((100.0 * most).min(100.0), 5));
+    let frame = Frame { left: room.left + Y_TICK_WIDTH, right: room.right - beside, ..room };
+    let ground = TimeAxes::new(frame, last, Scale::from_zero((100.0 * most).min(100.0), 5));
     ground.draw(canvas, " %");
     let percent = |line: &Line| -> Vec<Date> { line.dates.iter().map(|date| date.times(100.0)).collect() };
-    let drawn = |part| lines.iter().filter(move |line| line.part() == part);
+    let drawn = |part| lines.iter().filter(move |line| line.emphasis() == part);
     for line in drawn(Emphasis::Zero).take(1).chain(drawn(Emphasis::Other)) {
-        stretches(canvas, &ground, &percent(line), OTHERS, THIN);
+        draw_mean_line(canvas, &ground, &percent(line), OTHER_GROUPS_STYLE, THIN);
     }
     for (line, look) in drawn(Emphasis::Own).filter_map(|line| Some((line, line.look?))) {
         for band in ground.bands(&percent(line), 1, 3) {
-            canvas.fill(&band, look.ink.faint(COVER));
+            canvas.fill(&band, look.ink.with_opacity(BAND_OPACITY));
         }
     }
     for (line, look) in drawn(Emphasis::Own).filter_map(|line| Some((line, line.look?))) {
-        stretches(canvas, &ground, &percent(line), look, THICK);
+        draw_mean_line(canvas, &ground, &percent(line), look, THICK);
     }
-    labels::draw(canvas, frame, beside, ends(lines, &texts(lines), &ground));
+    labels::draw(canvas, frame, beside, end_labels(lines, &label_texts(lines), &ground));
 }
 
-fn stretches(canvas: &mut Canvas, ground: &Ground, dates: &[Date], look: LineStyle, width: f64) {
+fn draw_mean_line(canvas: &mut Canvas, ground: &TimeAxes, dates: &[Date], look: LineStyle, width: f64) {
     for stretch in ground.stretches(dates.iter().map(|date| (date.day, date.mean))) {
         canvas.dashed(&stretch, width, look);
         if let [only] = stretch.as_slice() {
@@ -89,10 +89,10 @@ fn stretches(canvas: &mut Canvas, ground: &Ground, dates: &[Date], look: LineSty
 }
 
 /// The words beside the panel: the names of own lines, then of the others together, then of those that are 0 throughout.
-fn texts(lines: &[Line]) -> Vec<String> {
-    let own = lines.iter().filter(|line| line.part() == Emphasis::Own).map(|line| line.label.clone());
+fn label_texts(lines: &[Line]) -> Vec<String> {
+    let own = lines.iter().filter(|line| line.emphasis() == Emphasis::Own).map(|line| line.label.clone());
     let together = |part, word: &str| {
-        let mut names = lines.iter().filter(|line| line.part() == part).map(|line| &line.label);
+        let mut names = lines.iter().filter(|line| line.emphasis() == part).map(|line| &line.label);
         match (names.next(), names.count()) {
             (None, _) => None,
             (Some(name), 0) => Some(name.clone()),
@@ -103,14 +103,14 @@ fn texts(lines: &[Line]) -> Vec<String> {
 }
 
 /// The same words with the heights of the lines' ends.
-fn ends(lines: &[Line], texts: &[String], ground: &Ground) -> Vec<Label> {
+fn end_labels(lines: &[Line], texts: &[String], ground: &TimeAxes) -> Vec<Label> {
     let height = |value: f64| ground.at(0.0, 100.0 * value).1;
-    let own = lines.iter().filter(|line| line.part() == Emphasis::Own);
-    let own = own.filter_map(|line| Some((height(line.end()?.1), line.look?)));
+    let own = lines.iter().filter(|line| line.emphasis() == Emphasis::Own);
+    let own = own.filter_map(|line| Some((height(line.last_point()?.1), line.look?)));
     let others: Vec<f64> =
-        lines.iter().filter(|line| line.part() == Emphasis::Other).filter_map(|line| Some(line.end()?.1)).collect();
-    let middle = (!others.is_empty()).then(|| (height(others.iter().sum::<f64>() / others.len() as f64), OTHERS));
-    let zero = lines.iter().any(|line| line.part() == Emphasis::Zero).then(|| (height(0.0), OTHERS));
+        lines.iter().filter(|line| line.emphasis() == Emphasis::Other).filter_map(|line| Some(line.last_point()?.1)).collect();
+    let middle = (!others.is_empty()).then(|| (height(others.iter().sum::<f64>() / others.len() as f64), OTHER_GROUPS_STYLE));
+    let zero = lines.iter().any(|line| line.emphasis() == Emphasis::Zero).then(|| (height(0.0), OTHER_GROUPS_STYLE));
     let places = own.chain(middle).chain(zero);
     places.zip(texts).map(|((y, look), text)| Label { y, text: text.clone(), look }).collect()
 }

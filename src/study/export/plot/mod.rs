@@ -77,10 +77,10 @@ pub fn draw(picture: &Picture) -> Result<String, Error> {
     }
 }
 
-type OfStory = for<'s> fn(&'s Story) -> Page<'s>;
+type PageBuilder = for<'s> fn(&'s Story) -> Page<'s>;
 
 /// Every picture of a story, by its file stem.
-const PICTURES: [(&str, OfStory); 5] = [
+const RUN_PLOTS: [(&str, PageBuilder); 5] = [
     ("delay_and_errors", delay_and_errors::page),
     ("money", money::page),
     ("people", people::page),
@@ -93,10 +93,10 @@ const PICTURES: [(&str, OfStory); 5] = [
 /// # Errors
 /// When a picture cannot be drawn or the disk refuses.
 pub fn write_all(folder: &Folder, story: &Story, threads: &ThreadPool, plots: Plots) -> Result<(), Error> {
-    let draw = |(_, of): &(&str, OfStory)| render(plots, || scenario_page::draw(&story.head(), of(story)).map(Some));
-    let all: Vec<Result<Files, Error>> = threads.install(|| PICTURES.par_iter().map(draw).collect());
+    let draw = |(_, of): &(&str, PageBuilder)| render(plots, || scenario_page::draw(&story.head(), of(story)).map(Some));
+    let all: Vec<Result<Files, Error>> = threads.install(|| RUN_PLOTS.par_iter().map(draw).collect());
     // One that fails keeps no other back.
-    PICTURES.iter().zip(all).map(|((name, _), files)| write(folder, name, files?)).fold(Ok(()), Result::and)
+    RUN_PLOTS.iter().zip(all).map(|((name, _), files)| write_files(folder, name, files?)).fold(Ok(()), Result::and)
 }
 
 /// Draws what the levers of a sweep do, where that fits on paper.
@@ -104,7 +104,7 @@ pub fn write_all(folder: &Folder, story: &Story, threads: &ThreadPool, plots: Pl
 /// # Errors
 /// When the picture cannot be drawn or the disk refuses.
 pub fn write_levers(folder: &Folder, survey: &Survey, plots: Plots) -> Result<(), Error> {
-    write(folder, "levers", render(plots, || survey::levers(survey))?)
+    write_files(folder, "levers", render(plots, || survey::levers(survey))?)
 }
 
 /// The extension and content of each file of a plot; `None` for one that is not wanted.
@@ -117,7 +117,7 @@ fn render(plots: Plots, draw: impl FnOnce() -> Result<Option<String>, Error>) ->
 }
 
 /// Writes the files of a plot, and removes those that are not wanted: they would show the results from before the folder was extended.
-fn write(folder: &Folder, name: &str, files: Files) -> Result<(), Error> {
+fn write_files(folder: &Folder, name: &str, files: Files) -> Result<(), Error> {
     files.into_iter().try_for_each(|(extension, content)| {
         let name = format!("plots/{name}.{extension}");
         content.map_or_else(|| folder.remove(&name), |content| folder.write(&name, &content))
@@ -135,7 +135,7 @@ mod tests {
             let (scenario, counts) = (test_data::with_groups(groups), Counts { ok: runs, ..Counts::default() });
             let (kept, findings, spreads) = test_data::found(&scenario, runs, money);
             let story = Story::new(&scenario, "folkmoot run x.toml --seed 7", (counts, &kept), (&findings, &spreads));
-            for (name, of) in PICTURES {
+            for (name, of) in RUN_PLOTS {
                 let svg = scenario_page::draw(&story.head(), of(&story)).unwrap_or_else(|error| panic!("{name}: {error}"));
                 assert!(svg.contains("invented: ") && svg.contains("--seed 7") && !svg.contains("NaN"), "{name}");
                 let dots = png::from_svg(&svg).unwrap_or_else(|error| panic!("{name}: {error}"));

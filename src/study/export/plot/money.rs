@@ -5,24 +5,25 @@
 use super::axis::{Frame, Scale};
 use super::canvas::Canvas;
 use super::labels::{self, Label};
-use super::legend::{self, Sign, What};
+use super::legend::{self, LegendEntry, LegendSymbol};
 use super::number::amount;
-use super::over_time::{Ground, last_day, reason};
-use super::panel::{self, headed};
+use super::over_time::{TimeAxes, empty_reason, last_day};
+use super::panel::{self, draw_heading};
 use super::scenario_page::Page;
 use super::style::{BLACK, BLUE, GREEN, LineStyle, ORANGE, RED, SKY, THICK, THIN, WHITE};
 use super::{Story, ribbon, titles};
 use crate::folder::Date;
 
-const SIGNS: [Sign; 3] = [Sign::of(What::Mean), Sign::of(What::Half), Sign::of(What::Most)];
+const LEGEND_ENTRIES: [LegendEntry; 3] =
+    [LegendEntry::new(LegendSymbol::Mean), LegendEntry::new(LegendSymbol::Half), LegendEntry::new(LegendSymbol::Most)];
 
 /// Space for amounts left of an axis.
-const AMOUNTS: f64 = 62.0;
+const Y_LABEL_WIDTH: f64 = 62.0;
 /// Most space for names beside the panel.
-const NAMES: f64 = 230.0;
+const MAX_LABEL_WIDTH: f64 = 230.0;
 /// Heights of the two panels.
-const STACK: f64 = 230.0;
-const PLOT: f64 = 130.0;
+const STACK_HEIGHT: f64 = 230.0;
+const RUNWAY_HEIGHT: f64 = 130.0;
 
 /// What can still be decided on lies at the bottom; what is gone lies on top.
 const AREAS: [(&str, &str, LineStyle); 5] = [
@@ -50,7 +51,7 @@ type Edge = [(f64, Option<f64>)];
 /// The picture of a story.
 pub fn page<'s>(story: &'s Story) -> Page<'s> {
     let areas = AREAS.map(|(id, label, look)| Amount { label, look, dates: story.series(id) });
-    let (totals, sign) = (totals(story), story.scenario.currency.as_str());
+    let (totals, sign) = (total_lines(story), story.scenario.currency.as_str());
     Page {
         finding: titles::money(story),
         subject: "where the money is",
@@ -60,16 +61,16 @@ pub fn page<'s>(story: &'s Story) -> Page<'s> {
              off the scale.",
             story.days()
         ),
-        rows: vec![panel::row(STACK), panel::row(PLOT)],
+        rows: vec![panel::row(STACK_HEIGHT), panel::row(RUNWAY_HEIGHT)],
         draw: Box::new(move |canvas, rows| {
             let note = "means over runs; the areas add up to what was paid in";
-            let room = headed(canvas, rows[0], "Where is the money?", note);
-            let texts = texts(&areas, &totals, sign);
-            let beside = labels::width(texts.iter().map(String::as_str), NAMES);
-            let frame = Frame { left: room.left + AMOUNTS, right: room.right - beside, ..room };
-            stack(canvas, frame, (&areas, &totals), texts);
-            let room = headed(canvas, rows[1], "How long would it last?", "runway, days");
-            legend::up_to(canvas, (room.right, room.top - 25.0), &SIGNS);
+            let room = draw_heading(canvas, rows[0], "Where is the money?", note);
+            let texts = label_texts(&areas, &totals, sign);
+            let beside = labels::width(texts.iter().map(String::as_str), MAX_LABEL_WIDTH);
+            let frame = Frame { left: room.left + Y_LABEL_WIDTH, right: room.right - beside, ..room };
+            draw_stacked_areas(canvas, frame, (&areas, &totals), texts);
+            let room = draw_heading(canvas, rows[1], "How long would it last?", "runway, days");
+            legend::draw_right_aligned(canvas, (room.right, room.top - 25.0), &LEGEND_ENTRIES);
             // Both have the same days at the same places.
             let frame = Frame { top: room.top, bottom: room.bottom, ..frame };
             ribbon::draw(canvas, frame, story.series(RUNWAY), Some(story.days()), "no money was spent in any run");
@@ -78,7 +79,7 @@ pub fn page<'s>(story: &'s Story) -> Page<'s> {
 }
 
 /// One line where as much was paid in as is pledged, else two.
-fn totals<'s>(story: &'s Story) -> Vec<Amount<'s>> {
+fn total_lines<'s>(story: &'s Story) -> Vec<Amount<'s>> {
     let (paid_in, pledged) = (story.series(PAID_IN), story.series(PLEDGED));
     let differs = paid_in.iter().zip(pledged).any(|(paid_in, pledged)| match (paid_in.mean, pledged.mean) {
         (Some(paid_in), Some(pledged)) => (paid_in - pledged).abs() > 1e-6 * pledged.abs(),
@@ -93,7 +94,7 @@ fn totals<'s>(story: &'s Story) -> Vec<Amount<'s>> {
 }
 
 /// The words beside the panel, the lines first: where they meet an area that is nothing they stand above it.
-fn texts(areas: &[Amount], totals: &[Amount], sign: &str) -> Vec<String> {
+fn label_texts(areas: &[Amount], totals: &[Amount], sign: &str) -> Vec<String> {
     let text = |one: &Amount| end(one).map_or(one.label.to_owned(), |value| format!("{} {sign}{}", one.label, amount(value)));
     totals.iter().chain(areas).map(text).collect()
 }
@@ -103,18 +104,18 @@ fn end(amount: &Amount) -> Option<f64> {
 }
 
 /// Draws areas from the lowest on and the lines above them, or says why there are none. The words stand right of the frame.
-fn stack(canvas: &mut Canvas, frame: Frame, (areas, totals): (&[Amount], &[Amount]), texts: Vec<String>) {
+fn draw_stacked_areas(canvas: &mut Canvas, frame: Frame, (areas, totals): (&[Amount], &[Amount]), texts: Vec<String>) {
     let all = areas.iter().chain(totals).map(|amount| amount.dates);
     let most = all.clone().flatten().filter_map(|date| date.mean).fold(0.0, f64::max);
     let Some(last) = last_day(all.clone()).filter(|_| most > 0.0) else {
-        return panel::nothing(canvas, frame, reason(all, "nobody pays in any money"));
+        return panel::draw_placeholder(canvas, frame, empty_reason(all, "nobody pays in any money"));
     };
-    let edges = edges(areas);
+    let edges = cumulative_edges(areas);
     let most = edges.iter().flatten().filter_map(|(_, high)| *high).fold(most, f64::max);
-    let ground = Ground::new(frame, last, Scale::to(most, 6));
+    let ground = TimeAxes::new(frame, last, Scale::from_zero(most, 6));
     ground.draw(canvas, "");
     for (area, (below, above)) in areas.iter().zip(edges.iter().zip(&edges[1..])) {
-        fill(canvas, &ground, area, below, above);
+        fill_area(canvas, &ground, area, below, above);
     }
     for edge in &edges[1..] {
         ground.stretches(edge.iter().copied()).iter().for_each(|stretch| canvas.line(stretch, THIN, WHITE));
@@ -131,11 +132,11 @@ fn stack(canvas: &mut Canvas, frame: Frame, (areas, totals): (&[Amount], &[Amoun
     let label = |((value, amount), text): ((Option<f64>, &Amount), String)| {
         Some(Label { y: ground.at(0.0, value?).1, text, look: amount.look })
     };
-    labels::draw(canvas, frame, NAMES, places.zip(texts).filter_map(label).collect());
+    labels::draw(canvas, frame, MAX_LABEL_WIDTH, places.zip(texts).filter_map(label).collect());
 }
 
 /// The edges of areas, the ground first; nothing from the first absent amount on.
-fn edges(areas: &[Amount]) -> Vec<Vec<(f64, Option<f64>)>> {
+fn cumulative_edges(areas: &[Amount]) -> Vec<Vec<(f64, Option<f64>)>> {
     let mut edges = vec![areas[0].dates.iter().map(|date| (date.day, Some(0.0))).collect::<Vec<_>>()];
     for area in areas {
         let below = edges.last().expect("the ground is there");
@@ -147,7 +148,7 @@ fn edges(areas: &[Amount]) -> Vec<Vec<(f64, Option<f64>)>> {
     edges
 }
 
-fn fill(canvas: &mut Canvas, ground: &Ground, area: &Amount, below: &Edge, above: &Edge) {
+fn fill_area(canvas: &mut Canvas, ground: &TimeAxes, area: &Amount, below: &Edge, above: &Edge) {
     let both: Vec<(f64, Option<(f64, f64)>)> =
         below.iter().zip(above).map(|(&(day, low), &(_, high))| (day, low.zip(high))).collect();
     for piece in both.split(|(_, both)| both.is_none()).filter(|piece| piece.len() > 1) {

@@ -1,15 +1,15 @@
 //! The frame of a time-series panel: days or months across, values up, and lines clipped at its edges.
 
-use super::axis::{Frame, Scale, along, upward};
+use super::axis::{Frame, Scale, along, draw_y_axis};
 use super::canvas::Canvas;
 use crate::folder::Date;
 
 /// Days from which on months are easier to read, and those of a month.
-const LONG: f64 = 150.0;
-const MONTH: f64 = 365.25 / 12.0;
+const MAX_DAYS_ON_DAY_AXIS: f64 = 150.0;
+const DAYS_PER_MONTH: f64 = 365.25 / 12.0;
 
 /// Where days and values lie.
-pub struct Ground {
+pub struct TimeAxes {
     /// The place of the panel.
     pub frame: Frame,
     /// Time since the start, in units of so many days.
@@ -19,18 +19,21 @@ pub struct Ground {
     pub up: Scale,
 }
 
-impl Ground {
+impl TimeAxes {
     /// A ground that ends with the last date and holds every value up to the ends of `up`.
-    pub fn new(frame: Frame, last_day: f64, up: Scale) -> Ground {
+    pub fn new(frame: Frame, last_day: f64, up: Scale) -> TimeAxes {
         let most = ((frame.right - frame.left) / 42.0).clamp(2.0, 10.0) as u32;
-        let (time, unit) =
-            if last_day > LONG { (Scale::months(last_day / MONTH, most), MONTH) } else { (Scale::just(last_day, most), 1.0) };
-        Ground { frame, time, unit, up }
+        let (time, unit) = if last_day > MAX_DAYS_ON_DAY_AXIS {
+            (Scale::months(last_day / DAYS_PER_MONTH, most), DAYS_PER_MONTH)
+        } else {
+            (Scale::ending_at(last_day, most), 1.0)
+        };
+        TimeAxes { frame, time, unit, up }
     }
 
     /// Draws axes and grid.
     pub fn draw(&self, canvas: &mut Canvas, unit: &str) {
-        upward(canvas, self.frame, &self.up, unit);
+        draw_y_axis(canvas, self.frame, &self.up, unit);
         self.along(canvas, " since the start");
     }
 
@@ -53,9 +56,9 @@ impl Ground {
         for (day, value) in values {
             let here = value.map(|value| (day, value));
             if let (Some(from), Some(to)) = (before, here) {
-                self.cross(from, to).into_iter().for_each(|edge| stretches.last_mut().expect("one is there").push(edge));
+                self.edge_crossing(from, to).into_iter().for_each(|edge| stretches.last_mut().expect("one is there").push(edge));
             }
-            match here.filter(|here| self.holds(here.1)) {
+            match here.filter(|here| self.is_in_range(here.1)) {
                 Some((day, value)) => stretches.last_mut().expect("one is there").push(self.at(day, value)),
                 None => stretches.push(Vec::new()),
             }
@@ -65,16 +68,16 @@ impl Ground {
         stretches
     }
 
-    fn holds(&self, value: f64) -> bool {
+    fn is_in_range(&self, value: f64) -> bool {
         (self.up.min..=self.up.max).contains(&value)
     }
 
     /// Where the line between two values enters or leaves the scale.
-    fn cross(&self, from: (f64, f64), to: (f64, f64)) -> Option<(f64, f64)> {
-        if self.holds(from.1) == self.holds(to.1) {
+    fn edge_crossing(&self, from: (f64, f64), to: (f64, f64)) -> Option<(f64, f64)> {
+        if self.is_in_range(from.1) == self.is_in_range(to.1) {
             return None;
         }
-        let outside = if self.holds(from.1) { to.1 } else { from.1 };
+        let outside = if self.is_in_range(from.1) { to.1 } else { from.1 };
         let edge = if outside > self.up.max { self.up.max } else { self.up.min };
         let part = (edge - from.1) / (to.1 - from.1);
         Some(self.at(from.0 + part * (to.0 - from.0), edge))
@@ -92,7 +95,7 @@ impl Ground {
 }
 
 /// Why there is nothing to draw: no date at all, or what the panel knows.
-pub fn reason<'w, 'd>(mut all: impl Iterator<Item = &'d [Date]>, why: &'w str) -> &'w str {
+pub fn empty_reason<'w, 'd>(mut all: impl Iterator<Item = &'d [Date]>, why: &'w str) -> &'w str {
     if all.all(<[Date]>::is_empty) { "no reporting date" } else { why }
 }
 
@@ -110,7 +113,7 @@ mod tests {
 
     #[test]
     fn a_line_is_cut_where_it_leaves_the_scale_and_broken_where_there_is_no_value() {
-        let ground = Ground::new(FRAME, 100.0, Scale::to(10.0, 5));
+        let ground = TimeAxes::new(FRAME, 100.0, Scale::from_zero(10.0, 5));
         let values = [(0.0, Some(20.0)), (20.0, Some(0.0)), (40.0, None), (60.0, Some(5.0)), (80.0, Some(15.0))];
         let stretches = ground.stretches(values.into_iter());
         assert_eq!(stretches, [vec![(10.0, 0.0), (20.0, 10.0)], vec![(60.0, 5.0), (70.0, 0.0)]]);

@@ -2,10 +2,10 @@
 
 use super::axis::Frame;
 use super::canvas::Canvas;
-use super::group_styles::foremost;
-use super::interval_rows::{self, Across, Span};
+use super::group_styles::top_indices;
+use super::interval_rows::{self, Span, ValueAxis};
 use super::number::Notation;
-use super::panel::{self, NUMBERS, headed};
+use super::panel::{self, Y_TICK_WIDTH, draw_heading};
 use super::scenario_page::Page;
 use super::small_multiples::{self, Multiple};
 use super::style::{BLUE, RED};
@@ -14,7 +14,7 @@ use crate::folder::Date;
 use folkmoot_base::stats::Summary;
 
 /// Height of the panel over time.
-const PLOT: f64 = 90.0;
+const PLOT_HEIGHT: f64 = 90.0;
 
 const SATISFACTION: &str = "satisfaction";
 const EXITS: &str = "exits";
@@ -28,34 +28,41 @@ pub fn page<'s>(story: &'s Story) -> Page<'s> {
         finding: titles::people(story),
         subject: "how people fare, and who leaves",
         signs: legend::ALL.to_vec(),
-        notes: notes(n_groups),
-        rows: [small_multiples::height(multiples.len()), PLOT, interval_rows::height(n_groups)].map(panel::row).to_vec(),
+        notes: caption_notes(n_groups),
+        rows: [small_multiples::height(multiples.len()), PLOT_HEIGHT, interval_rows::height(n_groups)].map(panel::row).to_vec(),
         draw: Box::new(move |canvas, rows| {
             let note = "mean satisfaction of the members who are still there; 0 is indifferent";
-            let room = headed(canvas, rows[0], "How satisfied is each group?", note);
+            let room = draw_heading(canvas, rows[0], "How satisfied is each group?", note);
             small_multiples::draw(canvas, room, &multiples, "nobody is there");
-            let room = headed(canvas, rows[1], "How many leave?", "people and organisations that left so far");
-            ribbon::draw(canvas, Frame { left: room.left + NUMBERS, ..room }, &left(story), None, "no reporting date");
-            let room = headed(canvas, rows[2], "Who leaves?", "members that left during a run; in brackets how many a group has");
-            exits(canvas, room, story);
+            let room = draw_heading(canvas, rows[1], "How many leave?", "people and organisations that left so far");
+            ribbon::draw(
+                canvas,
+                Frame { left: room.left + Y_TICK_WIDTH, ..room },
+                &exit_series(story),
+                None,
+                "no reporting date",
+            );
+            let room =
+                draw_heading(canvas, rows[2], "Who leaves?", "members that left during a run; in brackets how many a group has");
+            draw_exits_by_group(canvas, room, story);
         }),
     }
 }
 
 /// Departures that a band of runs can show; where most runs have none or one, it would be a solid block.
-const BAND: f64 = 3.0;
+const MIN_EXITS_FOR_BAND: f64 = 3.0;
 
 /// How many have left by each date.
-fn left(story: &Story) -> Vec<Date> {
+fn exit_series(story: &Story) -> Vec<Date> {
     let dates = story.series(EXITS);
-    let is_few = dates.iter().filter_map(|date| date.quantiles).all(|quantiles| quantiles[4] < BAND);
+    let is_few = dates.iter().filter_map(|date| date.quantiles).all(|quantiles| quantiles[4] < MIN_EXITS_FOR_BAND);
     dates.iter().map(|date| Date { quantiles: date.quantiles.filter(|_| !is_few), ..*date }).collect()
 }
 
-fn exits(canvas: &mut Canvas, room: Frame, story: &Story) {
+fn draw_exits_by_group(canvas: &mut Canvas, room: Frame, story: &Story) {
     let span = |(count, (label, id)): (u32, (String, String))| Span {
         label: format!("{label} ({count})"),
-        summary: story.summary(&id).copied().map(|summary| match summary.q95 < BAND {
+        summary: story.summary(&id).copied().map(|summary| match summary.q95 < MIN_EXITS_FOR_BAND {
             true => Summary { q05: summary.mean, q25: summary.mean, q75: summary.mean, q95: summary.mean, ..summary },
             false => summary,
         }),
@@ -63,24 +70,27 @@ fn exits(canvas: &mut Canvas, room: Frame, story: &Story) {
     };
     let counts = story.scenario.groups.iter().map(|group| group.count);
     let spans: Vec<Span> = counts.zip(story.groups(EXITS)).map(span).collect();
-    let across = Across { measure: Notation::COUNT, unit: "", what: "members that left", why: "no run was finished" };
+    let across = ValueAxis { measure: Notation::COUNT, unit: "", what: "members that left", why: "no run was finished" };
     interval_rows::draw(canvas, room, &spans, &across);
 }
 
 /// All groups, or those that are least satisfied in the end if there are too many; in the order of the scenario.
 fn least_satisfied(story: &Story) -> Vec<(String, String)> {
     let groups = story.groups(SATISFACTION);
-    let grievance = |(_, id): &(String, String)| titles::last(story, id).map_or(f64::NEG_INFINITY, |mean| -mean);
+    let grievance = |(_, id): &(String, String)| titles::last_mean(story, id).map_or(f64::NEG_INFINITY, |mean| -mean);
     let grievances: Vec<f64> = groups.iter().map(grievance).collect();
-    foremost(&grievances, small_multiples::MOST).into_iter().map(|idx| groups[idx].clone()).collect()
+    top_indices(&grievances, small_multiples::MAX_PANELS).into_iter().map(|idx| groups[idx].clone()).collect()
 }
 
-fn notes(n_groups: usize) -> String {
-    let left_out = n_groups.saturating_sub(small_multiples::MOST);
+fn caption_notes(n_groups: usize) -> String {
+    let left_out = n_groups.saturating_sub(small_multiples::MAX_PANELS);
     let shown = match left_out {
         0 => String::new(),
         n => {
-            format!(" Satisfaction is shown of the {} groups that end least satisfied; {n} are left out.", small_multiples::MOST)
+            format!(
+                " Satisfaction is shown of the {} groups that end least satisfied; {n} are left out.",
+                small_multiples::MAX_PANELS
+            )
         }
     };
     format!("A group that all have left has no satisfaction in that run.{shown}")

@@ -11,13 +11,13 @@ use std::io::Write;
 use std::sync::Mutex;
 
 /// Dots per unit: 270 an inch on paper.
-const DOTS: f32 = 3.0;
+const PIXELS_PER_POINT: f32 = 3.0;
 
 /// Rows of dots that are drawn at a time.
-const BAND: u32 = 256;
+const STRIP_HEIGHT: u32 = 256;
 
 /// From here on letters are Chinese, Japanese, Korean: thousands, of which our fonts have none.
-const EASTERN: char = '\u{2e80}';
+const FIRST_CJK_CHAR: char = '\u{2e80}';
 
 /// Draws an SVG of ours as PNG. No font of the machine takes part: a letter that ours lack is a question mark, not a gap. In the SVG it
 /// is itself.
@@ -25,23 +25,23 @@ const EASTERN: char = '\u{2e80}';
 /// # Errors
 /// When the SVG cannot be read or the picture is too large.
 pub fn from_svg(svg: &str) -> Result<Vec<u8>, Error> {
-    let (mut tree, mut lacking) = read(svg)?;
+    let (mut tree, mut lacking) = parse_svg(svg)?;
     let mut svg = svg.to_owned();
     // A line of text tells only the first letter that it lacks.
     while let Some(last) = lacking.last() {
-        let lacks = |letter: char| lacking.contains(&letter) || (letter >= EASTERN && *last >= EASTERN);
+        let lacks = |letter: char| lacking.contains(&letter) || (letter >= FIRST_CJK_CHAR && *last >= FIRST_CJK_CHAR);
         let replaced = svg.replace(lacks, "?");
         if replaced == svg {
             break;
         }
         svg = replaced;
-        (tree, lacking) = read(&svg)?;
+        (tree, lacking) = parse_svg(&svg)?;
     }
-    drawn(&tree).map_err(|error| Error::Picture(error.to_string()))
+    encode_png(&tree).map_err(|error| Error::Picture(error.to_string()))
 }
 
 /// The shapes of an SVG, and the letters that our fonts lack.
-fn read(svg: &str) -> Result<(Tree, BTreeSet<char>), Error> {
+fn parse_svg(svg: &str) -> Result<(Tree, BTreeSet<char>), Error> {
     let lacking = Mutex::new(BTreeSet::new());
     let mut options = Options { font_family: "Open Sans".to_owned(), ..Options::default() };
     let fonts = options.fontdb_mut();
@@ -57,9 +57,9 @@ fn read(svg: &str) -> Result<(Tree, BTreeSet<char>), Error> {
 }
 
 /// Written fast: most of a picture is one colour, and what a smaller file would save is waited for after every run.
-fn drawn(tree: &Tree) -> Result<Vec<u8>, png::EncodingError> {
+fn encode_png(tree: &Tree) -> Result<Vec<u8>, png::EncodingError> {
     let size = tree.size();
-    let (width, height) = ((size.width() * DOTS).ceil() as u32, (size.height() * DOTS).ceil() as u32);
+    let (width, height) = ((size.width() * PIXELS_PER_POINT).ceil() as u32, (size.height() * PIXELS_PER_POINT).ceil() as u32);
     let mut bytes = Vec::new();
     let mut encoder = png::Encoder::new(&mut bytes, width, height);
     encoder.set_color(png::ColorType::Rgb);
@@ -67,10 +67,14 @@ fn drawn(tree: &Tree) -> Result<Vec<u8>, png::EncodingError> {
     encoder.set_compression(png::Compression::Fast);
     let mut writer = encoder.write_header()?;
     let mut rows = writer.stream_writer()?;
-    for top in (0..height).step_by(BAND as usize) {
-        let mut band = Pixmap::new(width, BAND.min(height - top)).expect("the header was written, so there are dots");
+    for top in (0..height).step_by(STRIP_HEIGHT as usize) {
+        let mut band = Pixmap::new(width, STRIP_HEIGHT.min(height - top)).expect("the header was written, so there are dots");
         band.fill(resvg::tiny_skia::Color::WHITE);
-        resvg::render(tree, Transform::from_scale(DOTS, DOTS).post_translate(0.0, -(top as f32)), &mut band.as_mut());
+        resvg::render(
+            tree,
+            Transform::from_scale(PIXELS_PER_POINT, PIXELS_PER_POINT).post_translate(0.0, -(top as f32)),
+            &mut band.as_mut(),
+        );
         rows.write_all(without_alpha(band.data_mut()))?;
     }
     rows.finish()?;

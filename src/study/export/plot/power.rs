@@ -3,12 +3,12 @@
 use super::Story;
 use super::axis::Frame;
 use super::canvas::Canvas;
-use super::group_styles::cast;
-use super::interval_rows::{self, Across, Span};
-use super::legend::{self, Sign};
+use super::group_styles::assign_line_styles;
+use super::interval_rows::{self, Span, ValueAxis};
+use super::legend::{self, LegendEntry};
 use super::lines::{self, Line};
 use super::number::Notation;
-use super::panel::{self, headed};
+use super::panel::{self, draw_heading};
 use super::scenario_page::Page;
 use super::style::{GREY, LineStyle, PALE};
 use super::titles;
@@ -16,18 +16,18 @@ use folkmoot_base::stats;
 use folkmoot_base::units::share_of;
 
 /// Height of the panels over time.
-const PLOT: f64 = 84.0;
+const PLOT_HEIGHT: f64 = 84.0;
 
 const WEIGHT: &str = "weight_share";
-const INDEX: [&str; 2] = ["banzhaf", "stage_banzhaf"];
+const POWER_INDEX_METRICS: [&str; 2] = ["banzhaf", "stage_banzhaf"];
 const DEPENDENCY: &str = "dependency";
 const DECISIVE: &str = "decisive_share";
 
-const TEAMS: &str = "each team decides for itself";
+const TEAMS_DECIDE_NOTE: &str = "each team decides for itself";
 
 /// The picture of a story.
 pub fn page<'s>(story: &'s Story) -> Page<'s> {
-    let [whole_route, stage] = INDEX;
+    let [whole_route, stage] = POWER_INDEX_METRICS;
     let has_values = |family| story.groups(family).iter().any(|(_, id)| story.series(id).iter().any(|date| date.mean.is_some()));
     let (index, note) = if has_values(whole_route) {
         (whole_route, "Banzhaf index of the whole route there, by votes and quota alone")
@@ -55,20 +55,20 @@ pub fn page<'s>(story: &'s Story) -> Page<'s> {
             "there is never so much money left that one funder's part would be missed",
         ),
     ];
-    let weights = weights(story, &panels.map(|(family, ..)| family));
-    let looks = cast(&weights);
+    let weights = group_importance(story, &panels.map(|(family, ..)| family));
+    let looks = assign_line_styles(&weights);
     // What is true of one team only would pass for the whole.
     let of_teams = |family: &str| family != DEPENDENCY && story.scenario.teams_decide();
     let drawn = panels.map(|(family, question, note, why)| {
-        let lines = lines_of(story, family, &looks);
+        let lines = group_lines(story, family, &looks);
         let has_any = lines.iter().flat_map(|line| &line.dates).any(|date| date.mean.is_some_and(|mean| mean > 0.0));
         if has_any && !of_teams(family) {
             Ok((question, note.to_owned(), lines))
         } else {
-            Err((question, if of_teams(family) { TEAMS } else { why }))
+            Err((question, if of_teams(family) { TEAMS_DECIDE_NOTE } else { why }))
         }
     });
-    let mut notes = notes(story, &weights, &looks);
+    let mut notes = caption_notes(story, &weights, &looks);
     for (question, why) in drawn.iter().filter_map(|panel| panel.as_ref().err()) {
         notes += &format!(" {question} Not drawn: {why}.");
     }
@@ -76,31 +76,31 @@ pub fn page<'s>(story: &'s Story) -> Page<'s> {
     Page {
         finding: titles::power(story),
         subject: "who holds power",
-        signs: legend::ALL.map(|sign| Sign { inks: [GREY, PALE], ..sign }).to_vec(),
+        signs: legend::ALL.map(|sign| LegendEntry { inks: [GREY, PALE], ..sign }).to_vec(),
         notes,
-        rows: drawn.iter().map(|_| PLOT).chain([interval_rows::height(looks.len())]).map(panel::row).collect(),
+        rows: drawn.iter().map(|_| PLOT_HEIGHT).chain([interval_rows::height(looks.len())]).map(panel::row).collect(),
         draw: Box::new(move |canvas, rows| {
-            let beside = drawn.iter().map(|(_, _, lines)| lines::beside(lines)).fold(0.0, f64::max);
+            let beside = drawn.iter().map(|(_, _, lines)| lines::label_width(lines)).fold(0.0, f64::max);
             for (row, (question, note, lines)) in rows.iter().zip(&drawn) {
-                let room = headed(canvas, *row, question, note);
+                let room = draw_heading(canvas, *row, question, note);
                 lines::draw(canvas, room, lines, beside);
             }
-            decided(canvas, rows[drawn.len()], story, &looks);
+            draw_decisive_shares(canvas, rows[drawn.len()], story, &looks);
         }),
     }
 }
 
 /// What came of it: the decisions that a group turned.
-fn decided(canvas: &mut Canvas, room: Frame, story: &Story, looks: &[Option<LineStyle>]) {
+fn draw_decisive_shares(canvas: &mut Canvas, room: Frame, story: &Story, looks: &[Option<LineStyle>]) {
     let note = "decisions that would have gone another way had all of the group stayed away";
-    let room = headed(canvas, room, "Who did turn decisions?", note);
+    let room = draw_heading(canvas, room, "Who did turn decisions?", note);
     let span = |((label, id), look): ((String, String), &Option<LineStyle>)| Span {
         label,
         summary: story.summary(&id).copied(),
         inks: [look.map_or(GREY, |look| look.ink), PALE],
     };
     let spans: Vec<Span> = story.groups(DECISIVE).into_iter().zip(looks).map(span).collect();
-    let across = Across {
+    let across = ValueAxis {
         measure: Notation::PERCENT,
         unit: " %",
         what: "share of all decisions",
@@ -110,7 +110,7 @@ fn decided(canvas: &mut Canvas, room: Frame, story: &Story, looks: &[Option<Line
 }
 
 /// How much each group matters: its part of what the means of a panel add up to, summed over the panels.
-fn weights(story: &Story, families: &[&str]) -> Vec<f64> {
+fn group_importance(story: &Story, families: &[&str]) -> Vec<f64> {
     let mut weights = vec![0.0; story.scenario.groups.len()];
     for family in families {
         let mean = |(_, id): &(String, String)| {
@@ -124,12 +124,12 @@ fn weights(story: &Story, families: &[&str]) -> Vec<f64> {
     weights
 }
 
-fn lines_of(story: &Story, family: &str, looks: &[Option<LineStyle>]) -> Vec<Line> {
+fn group_lines(story: &Story, family: &str, looks: &[Option<LineStyle>]) -> Vec<Line> {
     let groups = story.groups(family).into_iter().zip(looks);
     groups.map(|((label, id), look)| Line { label, look: *look, dates: story.series(&id).to_vec() }).collect()
 }
 
-fn notes(story: &Story, weights: &[f64], looks: &[Option<LineStyle>]) -> String {
+fn caption_notes(story: &Story, weights: &[f64], looks: &[Option<LineStyle>]) -> String {
     let groups = story.groups(WEIGHT).into_iter().zip(weights.iter().zip(looks));
     let others = groups.filter(|(_, (weight, look))| look.is_none() && **weight > 0.0);
     let names: Vec<String> = others.map(|((name, _), _)| name).collect();

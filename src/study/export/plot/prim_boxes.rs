@@ -7,8 +7,8 @@
 //!   caption
 //! ```
 
-use super::axis::{self, Frame, Reach, Scale};
-use super::canvas::{Anchor, Canvas, described, height_of, sheet, width_of, wrapped};
+use super::axis::{self, AxisRange, Frame, Scale};
+use super::canvas::{Anchor, Canvas, height_of, render_svg, svg_description, width_of, wrap_text};
 use super::labels::shortened;
 use super::panel;
 use super::style::{
@@ -19,11 +19,11 @@ use crate::export::survey::distinct;
 use crate::export::{Peel, Picture, Region, Side, Spot};
 
 /// Height of the panels of a box.
-const PLOT: f64 = 220.0;
+const PLOT_HEIGHT: f64 = 220.0;
 /// Points that a plane shows at most: more hide each other.
-const MOST: usize = 1500;
+const MAX_DOTS: usize = 1500;
 
-const SIGNS: &str = "Left: from the right end, where everything is inside, each dot is a box with a little less in it; the large one was \
+const CAPTION: &str = "Left: from the right end, where everything is inside, each dot is a box with a little less in it; the large one was \
     taken, and the ring is the box as it stands, without limits that mean nothing and with rounded ends. Orange: the same boxes on \
     points that were held back from the search. Right: a dot is a point; filled red where all of its runs are cases, blue where none \
     is; pale dots lie outside the other limits of the box, or in a box before it. Dots that would hide each other are moved apart a little.";
@@ -34,16 +34,17 @@ const SIGNS: &str = "Left: from the right end, where everything is inside, each 
 /// When it cannot be drawn.
 pub fn draw(picture: &Picture, boxes: &[Region]) -> Result<String, Error> {
     let width = WIDTH - 2.0 * MARGIN;
-    let title = wrapped(&picture.title, width, HEAD);
-    let caption = wrapped(&format!("{} {SIGNS}", picture.note), width, NOTE);
+    let title = wrap_text(&picture.title, width, HEAD);
+    let caption = wrap_text(&format!("{} {CAPTION}", picture.note), width, NOTE);
     let heads: Vec<[Vec<String>; 2]> =
-        boxes.iter().map(|one| [wrapped(&one.words, width, PANEL), wrapped(&one.note, width, NOTE)]).collect();
-    let tall =
-        |[words, note]: &[Vec<String>; 2]| height_of(words, PANEL) + height_of(note, NOTE) + 28.0 + PLOT + panel::AXIS + 14.0;
+        boxes.iter().map(|one| [wrap_text(&one.words, width, PANEL), wrap_text(&one.note, width, NOTE)]).collect();
+    let tall = |[words, note]: &[Vec<String>; 2]| {
+        height_of(words, PANEL) + height_of(note, NOTE) + 28.0 + PLOT_HEIGHT + panel::AXIS + 14.0
+    };
     let top = MARGIN - 8.0 + height_of(&title, HEAD) + 10.0;
     let foot = top + heads.iter().map(tall).sum::<f64>();
     let height = foot + height_of(&caption, NOTE) + MARGIN - 6.0;
-    sheet((WIDTH, height.ceil()), &picture.title, &described(&caption, picture.command), |canvas| {
+    render_svg((WIDTH, height.ceil()), &picture.title, &svg_description(&caption, picture.command), |canvas| {
         canvas.lines(&title, MARGIN - 8.0, HEAD);
         let mut top = top;
         for (number, (region, head)) in boxes.iter().zip(&heads).enumerate() {
@@ -53,10 +54,10 @@ pub fn draw(picture: &Picture, boxes: &[Region]) -> Result<String, Error> {
             canvas.lines(note, below, NOTE);
             let start = below + height_of(note, NOTE) + 26.0;
             let half = (width - GAP) / 2.0;
-            let left = Frame { left: MARGIN, top: start, right: MARGIN + half, bottom: start + PLOT };
-            way(canvas, left, region, if number == 0 { "everywhere" } else { "outside the boxes before" });
+            let left = Frame { left: MARGIN, top: start, right: MARGIN + half, bottom: start + PLOT_HEIGHT };
+            draw_peeling_trajectory(canvas, left, region, if number == 0 { "everywhere" } else { "outside the boxes before" });
             if let Some((sides, spots)) = &region.plane {
-                plane(canvas, Frame { left: left.right + GAP, right: WIDTH - MARGIN, ..left }, sides, spots);
+                draw_scatter(canvas, Frame { left: left.right + GAP, right: WIDTH - MARGIN, ..left }, sides, spots);
             }
             top += tall(head);
         }
@@ -65,10 +66,10 @@ pub fn draw(picture: &Picture, boxes: &[Region]) -> Result<String, Error> {
 }
 
 /// Coverage against density, along the way to a box.
-fn way(canvas: &mut Canvas, room: Frame, region: &Region, whole: &str) {
-    let frame = Frame { left: room.left + panel::NUMBERS + 14.0, ..room };
-    let scale = Scale::to(100.0, 5);
-    axis::upward(canvas, frame, &scale, " %");
+fn draw_peeling_trajectory(canvas: &mut Canvas, room: Frame, region: &Region, whole: &str) {
+    let frame = Frame { left: room.left + panel::Y_TICK_WIDTH + 14.0, ..room };
+    let scale = Scale::from_zero(100.0, 5);
+    axis::draw_y_axis(canvas, frame, &scale, " %");
     axis::along(canvas, frame, &scale, " %", "coverage: cases that are inside");
     canvas.text("density: runs inside that are cases", (frame.left, frame.top - 17.0), Anchor::Left, NOTE);
     let place = |coverage: f64, density: f64| {
@@ -99,22 +100,22 @@ fn way(canvas: &mut Canvas, room: Frame, region: &Region, whole: &str) {
 }
 
 /// Where a side lies on paper.
-struct Ruler<'s> {
+struct ScatterAxis<'s> {
     side: &'s Side,
-    reach: Reach,
+    reach: AxisRange,
 }
 
-impl Ruler<'_> {
+impl ScatterAxis<'_> {
     /// With room for dots that are moved by so much.
-    fn of(side: &Side, values: impl Iterator<Item = f64> + Clone, moved: f64) -> Ruler<'_> {
+    fn new(side: &Side, values: impl Iterator<Item = f64> + Clone, moved: f64) -> ScatterAxis<'_> {
         let reach = match &side.classes {
-            Some(classes) => Reach { low: -0.5, high: classes.len() as f64 - 0.5 },
+            Some(classes) => AxisRange { low: -0.5, high: classes.len() as f64 - 0.5 },
             None => {
-                let reach = Reach::of(values, 0.06);
-                Reach { low: reach.low - moved, high: reach.high + moved }
+                let reach = AxisRange::covering(values, 0.06);
+                AxisRange { low: reach.low - moved, high: reach.high + moved }
             }
         };
-        Ruler { side, reach }
+        ScatterAxis { side, reach }
     }
 
     /// Places that get a label.
@@ -132,9 +133,9 @@ impl Ruler<'_> {
     }
 }
 
-fn plane(canvas: &mut Canvas, room: Frame, sides: &[Side; 2], spots: &[Spot]) {
-    let shifts = [0, 1].map(|side| shift(&sides[side], spots, side));
-    let rulers = [0, 1].map(|side| Ruler::of(&sides[side], spots.iter().map(move |spot| spot.at[side]), shifts[side]));
+fn draw_scatter(canvas: &mut Canvas, room: Frame, sides: &[Side; 2], spots: &[Spot]) {
+    let shifts = [0, 1].map(|side| jitter_amplitude(&sides[side], spots, side));
+    let rulers = [0, 1].map(|side| ScatterAxis::new(&sides[side], spots.iter().map(move |spot| spot.at[side]), shifts[side]));
     let up = rulers[1].ticks();
     let words: Vec<&str> = up.iter().map(|(_, label)| label.as_str()).collect();
     let wide = words.iter().map(|word| width_of(word, NOTE)).fold(0.0, f64::max).min(110.0);
@@ -154,29 +155,29 @@ fn plane(canvas: &mut Canvas, room: Frame, sides: &[Side; 2], spots: &[Spot]) {
     let ((x0, x1), (y0, y1)) = (rulers[0].region(), rulers[1].region());
     let corner = (rulers[0].reach.at(x0, frame.left, frame.right), rulers[1].reach.at(y1, frame.bottom, frame.top));
     let opposite = (rulers[0].reach.at(x1, frame.left, frame.right), rulers[1].reach.at(y0, frame.bottom, frame.top));
-    canvas.fill_box(corner, opposite, RED.faint(0.08));
-    let every = spots.len().div_ceil(MOST).max(1);
+    canvas.fill_box(corner, opposite, RED.with_opacity(0.08));
+    let every = spots.len().div_ceil(MAX_DOTS).max(1);
     for wanted in [false, true] {
         for (idx, spot) in spots.iter().enumerate().filter(|(idx, spot)| idx % every == 0 && spot.inside == wanted) {
             let [x, y] = [0, 1].map(|side| spot.at[side] + shifts[side] * jitter(idx, side));
             let at = (rulers[0].reach.at(x, frame.left, frame.right), rulers[1].reach.at(y, frame.bottom, frame.top));
-            canvas.dot(at, if spot.inside { 2.6 } else { 1.8 }, ink(spot));
+            canvas.dot(at, if spot.inside { 2.6 } else { 1.8 }, dot_colour(spot));
         }
     }
     canvas.outline(corner, opposite, THICK, RED);
 }
 
 /// Levels up to which points of one level are moved apart.
-const FEW: usize = 30;
+const MAX_JITTERED_LEVELS: usize = 30;
 
 /// How far points may be moved: not at all where few share a place, else less than half way to the next level.
-fn shift(side: &Side, spots: &[Spot], which: usize) -> f64 {
+fn jitter_amplitude(side: &Side, spots: &[Spot], which: usize) -> f64 {
     if side.classes.is_some() {
         return 0.32;
     }
     let levels = distinct(&spots.iter().map(|spot| spot.at[which]).collect::<Vec<f64>>());
     let apart = levels.windows(2).map(|pair| pair[1] - pair[0]).fold(f64::INFINITY, f64::min);
-    if levels.len() <= FEW && apart.is_finite() { 0.32 * apart } else { 0.0 }
+    if levels.len() <= MAX_JITTERED_LEVELS && apart.is_finite() { 0.32 * apart } else { 0.0 }
 }
 
 /// From -1 to 1, the same every time; along and up spread evenly over the plane together, so that no lines appear.
@@ -185,9 +186,9 @@ fn jitter(idx: usize, side: usize) -> f64 {
     2.0 * (turned - turned.floor()) - 1.0
 }
 
-fn ink(spot: &Spot) -> Ink {
+fn dot_colour(spot: &Spot) -> Ink {
     if !spot.inside {
-        return PALE.faint(0.45);
+        return PALE.with_opacity(0.45);
     }
     let mix = |from: u8, to: u8| (f64::from(from) + spot.share * (f64::from(to) - f64::from(from))).round() as u8;
     Ink(mix(BLUE.0, RED.0), mix(BLUE.1, RED.1), mix(BLUE.2, RED.2), 0.85)

@@ -2,18 +2,18 @@
 
 use super::axis::{Frame, Scale};
 use super::canvas::Canvas;
-use super::over_time::{Ground, last_day, reason};
+use super::over_time::{TimeAxes, empty_reason, last_day};
 use super::panel;
-use super::style::{BLUE, COVERS, RED, THICK};
+use super::style::{BAND_OPACITIES, BLUE, RED, THICK};
 use crate::folder::Date;
 
 /// Draws a ribbon with its axes, or why there is none. Values above `most`, if any is given, are cut off.
 pub fn draw(canvas: &mut Canvas, frame: Frame, dates: &[Date], most: Option<f64>, why: &str) {
     let all = [dates].into_iter();
-    let Some(last) = last_day(all.clone()) else { return panel::nothing(canvas, frame, reason(all, why)) };
-    let ground = Ground::new(frame, last, scale(dates.iter(), most, 4));
+    let Some(last) = last_day(all.clone()) else { return panel::draw_placeholder(canvas, frame, empty_reason(all, why)) };
+    let ground = TimeAxes::new(frame, last, scale(dates.iter(), most, 4));
     ground.draw(canvas, "");
-    on(canvas, &ground, dates);
+    draw_bands(canvas, &ground, dates);
 }
 
 /// A scale that holds means and bands.
@@ -22,16 +22,16 @@ pub fn scale<'d>(dates: impl Iterator<Item = &'d Date> + Clone, most: Option<f64
     let ends = dates.flat_map(of).flatten();
     let (low, high) = ends.fold((0.0, 0.0), |(low, high): (f64, f64), end| (low.min(end), high.max(end)));
     match most.filter(|most| high > *most) {
-        Some(most) => Scale::just(most, steps),
+        Some(most) => Scale::ending_at(most, steps),
         None => Scale::between(low, high, steps),
     }
 }
 
 /// Draws a ribbon on a ground.
-pub fn on(canvas: &mut Canvas, ground: &Ground, dates: &[Date]) {
-    for ((low, high), cover) in [(0, 4), (1, 3)].into_iter().zip(COVERS) {
+pub fn draw_bands(canvas: &mut Canvas, ground: &TimeAxes, dates: &[Date]) {
+    for ((low, high), cover) in [(0, 4), (1, 3)].into_iter().zip(BAND_OPACITIES) {
         for band in ground.bands(dates, low, high) {
-            canvas.fill(&band, BLUE.faint(cover));
+            canvas.fill(&band, BLUE.with_opacity(cover));
         }
     }
     for stretch in ground.stretches(dates.iter().map(|date| (date.day, date.mean))) {

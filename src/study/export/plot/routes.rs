@@ -8,28 +8,28 @@
 //!                 ( accepted )
 //! ```
 
-use super::canvas::{Anchor, Canvas, height_of, wrapped};
+use super::canvas::{Anchor, Canvas, height_of, wrap_text};
 use super::general_page;
-use super::style::{BLUE, GREEN, GREY, LineStyle, MARGIN, RED, STRONG, THIN, Type, WHITE, WIDTH, WORD};
+use super::style::{BLUE, Font, GREEN, GREY, LineStyle, MARGIN, RED, STRONG, THIN, WHITE, WIDTH, WORD};
 use crate::error::Error;
 use crate::export::Picture;
 use folkmoot_model::story::constitution::{Arrow, Destination, Flowchart};
 
-const MIDDLE: f64 = WIDTH / 2.0 - 10.0;
+const CENTRE_X: f64 = WIDTH / 2.0 - 10.0;
 /// Half the width of a box.
-const HALF: f64 = 118.0;
+const BOX_HALF_WIDTH: f64 = 118.0;
 /// Width of the words on an arrow, to the left and to the right of the boxes.
-const LABELS: [f64; 2] = [108.0, 128.0];
+const LABEL_WIDTHS: [f64; 2] = [108.0, 128.0];
 /// Space around words.
 const PAD: f64 = 7.0;
 /// Space at the top of a box's side, for the arrow that comes in.
-const ENTRY: f64 = 15.0;
-const STROKE: f64 = 1.2;
+const ENTRY_HEIGHT: f64 = 15.0;
+const ARROW_WIDTH: f64 = 1.2;
 /// What passes, and what does not.
-const LOOKS: [LineStyle; 2] = [LineStyle { ink: BLUE, dash: &[] }, LineStyle { ink: RED, dash: &[4.0, 2.0] }];
+const ARROW_STYLES: [LineStyle; 2] = [LineStyle { ink: BLUE, dash: &[] }, LineStyle { ink: RED, dash: &[4.0, 2.0] }];
 
 /// A box and the arrows that leave it, measured from the top of its chart.
-struct Tile<'c> {
+struct StageBox<'c> {
     top: f64,
     bottom: f64,
     title: Vec<String>,
@@ -45,7 +45,7 @@ struct Tile<'c> {
 /// # Errors
 /// When it cannot be drawn.
 pub fn draw(picture: &Picture, charts: &[Flowchart]) -> Result<String, Error> {
-    let all: Vec<Vec<Tile>> = charts.iter().map(lay_out).collect();
+    let all: Vec<Vec<StageBox>> = charts.iter().map(lay_out).collect();
     let signs = "Solid arrows: the way of what passes. Dashed: of what is blocked, because somebody stops it, or lapses, because \
                  nothing comes of it.";
     general_page::draw(
@@ -54,31 +54,31 @@ pub fn draw(picture: &Picture, charts: &[Flowchart]) -> Result<String, Error> {
         all.iter().map(|tiles| tiles.last().map_or(0.0, |last| last.bottom + PAD)),
         |canvas, rooms| {
             for (tiles, room) in all.iter().zip(rooms) {
-                boxes(canvas, tiles, room.top);
-                (0..2).for_each(|side| rails(canvas, tiles, room.top, side));
+                draw_boxes(canvas, tiles, room.top);
+                (0..2).for_each(|side| draw_side_arrows(canvas, tiles, room.top, side));
             }
         },
     )
 }
 
-fn lay_out(chart: &Flowchart) -> Vec<Tile<'_>> {
+fn lay_out(chart: &Flowchart) -> Vec<StageBox<'_>> {
     let (mut tiles, mut top) = (Vec::new(), 0.0);
     for (idx, station) in chart.stations.iter().enumerate() {
-        let [title, text] =
-            [(&station.title, STRONG), (&station.text, WORD)].map(|(text, look)| wrapped(text, 2.0 * (HALF - PAD), look));
+        let [title, text] = [(&station.title, STRONG), (&station.text, WORD)]
+            .map(|(text, look)| wrap_text(text, 2.0 * (BOX_HALF_WIDTH - PAD), look));
         let bottom = top + height_of(&title, STRONG) + height_of(&text, WORD) + 2.0 * PAD - 2.0;
-        let mut tile = Tile { top, bottom, title, text, down: None, sides: Default::default() };
+        let mut tile = StageBox { top, bottom, title, text, down: None, sides: Default::default() };
         for arrow in &station.arrows {
             if arrow.passes && arrow.to == Destination::Station(idx + 1) && tile.down.is_none() {
-                tile.down = Some(wrapped(&arrow.label, HALF + LABELS[1] - PAD, WORD));
+                tile.down = Some(wrap_text(&arrow.label, BOX_HALF_WIDTH + LABEL_WIDTHS[1] - PAD, WORD));
                 continue;
             }
             let side = usize::from(!arrow.passes);
             let label = match arrow.to {
-                Destination::Station(_) => wrapped(&arrow.label, LABELS[side], WORD),
-                Destination::End(fate) => wrapped(&format!("{}: {fate}", arrow.label), LABELS[side], WORD),
+                Destination::Station(_) => wrap_text(&arrow.label, LABEL_WIDTHS[side], WORD),
+                Destination::End(fate) => wrap_text(&format!("{}: {fate}", arrow.label), LABEL_WIDTHS[side], WORD),
             };
-            let above = tile.sides[side].last().map_or(top + if idx == 0 { 0.0 } else { ENTRY }, |(.., line)| line + PAD);
+            let above = tile.sides[side].last().map_or(top + if idx == 0 { 0.0 } else { ENTRY_HEIGHT }, |(.., line)| line + PAD);
             let line = above + height_of(&label, WORD);
             tile.bottom = tile.bottom.max(line + PAD);
             tile.sides[side].push((arrow, label, line));
@@ -89,41 +89,45 @@ fn lay_out(chart: &Flowchart) -> Vec<Tile<'_>> {
     tiles
 }
 
-fn boxes(canvas: &mut Canvas, tiles: &[Tile], from: f64) {
+fn draw_boxes(canvas: &mut Canvas, tiles: &[StageBox], from: f64) {
     for (idx, tile) in tiles.iter().enumerate() {
-        let (corner, opposite) = ((MIDDLE - HALF, from + tile.top), (MIDDLE + HALF, from + tile.bottom));
+        let (corner, opposite) = ((CENTRE_X - BOX_HALF_WIDTH, from + tile.top), (CENTRE_X + BOX_HALF_WIDTH, from + tile.bottom));
         let (ink, ground, look) = match idx {
-            0 => (GREY, GREY, Type { ink: WHITE, ..STRONG }),
-            _ if idx + 1 == tiles.len() => (GREEN, GREEN.faint(0.16), STRONG),
-            _ => (BLUE, BLUE.faint(0.07), STRONG),
+            0 => (GREY, GREY, Font { ink: WHITE, ..STRONG }),
+            _ if idx + 1 == tiles.len() => (GREEN, GREEN.with_opacity(0.16), STRONG),
+            _ => (BLUE, BLUE.with_opacity(0.07), STRONG),
         };
         canvas.fill_box(corner, opposite, ground);
         canvas.outline(corner, opposite, THIN, ink);
         let top = (corner.1 + opposite.1 - height_of(&tile.title, STRONG) - height_of(&tile.text, WORD)) / 2.0 + 3.0;
-        canvas.lines_at(&tile.title, (MIDDLE, top), Anchor::Middle, look);
-        canvas.lines_at(&tile.text, (MIDDLE, top + height_of(&tile.title, STRONG)), Anchor::Middle, WORD);
+        canvas.lines_at(&tile.title, (CENTRE_X, top), Anchor::Middle, look);
+        canvas.lines_at(&tile.text, (CENTRE_X, top + height_of(&tile.title, STRONG)), Anchor::Middle, WORD);
         if let Some(label) = &tile.down {
             let tip = from + tiles[idx + 1].top;
-            canvas.line(&[(MIDDLE, opposite.1), (MIDDLE, tip - PAD)], STROKE, BLUE);
-            canvas.fill(&[(MIDDLE, tip), (MIDDLE - 3.5, tip - PAD), (MIDDLE + 3.5, tip - PAD)], BLUE);
-            canvas.lines_at(label, (MIDDLE + PAD, opposite.1 + PAD + 1.0), Anchor::Left, WORD);
+            canvas.line(&[(CENTRE_X, opposite.1), (CENTRE_X, tip - PAD)], ARROW_WIDTH, BLUE);
+            canvas.fill(&[(CENTRE_X, tip), (CENTRE_X - 3.5, tip - PAD), (CENTRE_X + 3.5, tip - PAD)], BLUE);
+            canvas.lines_at(label, (CENTRE_X + PAD, opposite.1 + PAD + 1.0), Anchor::Left, WORD);
         }
     }
 }
 
 /// The arrows on one side. The shortest rails lie innermost; a dot marks where an arrow joins one, and others only cross it.
-fn rails(canvas: &mut Canvas, tiles: &[Tile], from: f64, side: usize) {
-    let (out, anchor, look) = ([-1.0, 1.0][side], [Anchor::Right, Anchor::Left][side], LOOKS[side]);
-    let at = |away: f64, height: f64| (MIDDLE + out * (HALF + away), from + height);
+fn draw_side_arrows(canvas: &mut Canvas, tiles: &[StageBox], from: f64, side: usize) {
+    let (out, anchor, look) = ([-1.0, 1.0][side], [Anchor::Right, Anchor::Left][side], ARROW_STYLES[side]);
+    let at = |away: f64, height: f64| (CENTRE_X + out * (BOX_HALF_WIDTH + away), from + height);
     let arrows = || tiles.iter().flat_map(|tile| &tile.sides[side]);
     for (arrow, label, line) in arrows() {
         canvas.lines_at(label, at(PAD, line - height_of(label, WORD) + 1.0), anchor, WORD);
         if matches!(arrow.to, Destination::End(_)) {
-            canvas.dashed(&[at(0.0, *line), at(LABELS[side] + PAD, *line)], STROKE, look);
-            canvas.line(&[at(LABELS[side] + PAD, line - 4.0), at(LABELS[side] + PAD, line + 4.0)], 2.0 * STROKE, look.ink);
+            canvas.dashed(&[at(0.0, *line), at(LABEL_WIDTHS[side] + PAD, *line)], ARROW_WIDTH, look);
+            canvas.line(
+                &[at(LABEL_WIDTHS[side] + PAD, line - 4.0), at(LABEL_WIDTHS[side] + PAD, line + 4.0)],
+                2.0 * ARROW_WIDTH,
+                look.ink,
+            );
         }
     }
-    let rail = |(idx, tile): (usize, &Tile)| {
+    let rail = |(idx, tile): (usize, &StageBox)| {
         let lines: Vec<f64> =
             arrows().filter(|(arrow, ..)| arrow.to == Destination::Station(idx)).map(|(.., line)| *line).collect();
         let entry = tile.top + PAD + 1.0;
@@ -138,13 +142,13 @@ fn rails(canvas: &mut Canvas, tiles: &[Tile], from: f64, side: usize) {
         let taken: Vec<usize> = inner.map(|(_, lane)| *lane).collect();
         lanes.extend((0..=taken.len()).find(|lane| !taken.contains(lane)));
     }
-    let room = MIDDLE - HALF - LABELS[0] - 2.0 * PAD - MARGIN;
+    let room = CENTRE_X - BOX_HALF_WIDTH - LABEL_WIDTHS[0] - 2.0 * PAD - MARGIN;
     let apart = room / lanes.iter().copied().fold(3, usize::max) as f64;
     for (([first, last], entry, lines), lane) in rails.into_iter().zip(lanes) {
-        let away = LABELS[side] + 2.0 * PAD + apart * lane as f64;
-        canvas.dashed(&[at(away, first), at(away, last)], STROKE, look);
+        let away = LABEL_WIDTHS[side] + 2.0 * PAD + apart * lane as f64;
+        canvas.dashed(&[at(away, first), at(away, last)], ARROW_WIDTH, look);
         for line in lines.into_iter().chain([entry]) {
-            canvas.dashed(&[at(away, line), at(0.0, line)], STROKE, look);
+            canvas.dashed(&[at(away, line), at(0.0, line)], ARROW_WIDTH, look);
             if first < line && line < last {
                 canvas.dot(at(away, line), 2.4, look.ink);
             }

@@ -49,12 +49,12 @@ impl<'a> Story<'a> {
     /// Members of a family of metrics, one name after the other: the name as people write it, and the id.
     pub fn groups(&self, family: &str) -> Vec<(String, String)> {
         let groups = self.scenario.groups.iter().enumerate();
-        groups.map(|(at, group)| (self.scenario.people(at), id_of(family, &group.name))).collect()
+        groups.map(|(at, group)| (self.scenario.people(at), metric_id(family, &group.name))).collect()
     }
 
     /// The same by kind of decision.
     pub fn kinds(&self, family: &str) -> Vec<(String, String)> {
-        self.scenario.kinds.iter().map(|kind| (self.scenario.called(&kind.name), id_of(family, &kind.name))).collect()
+        self.scenario.kinds.iter().map(|kind| (self.scenario.called(&kind.name), metric_id(family, &kind.name))).collect()
     }
 
     /// What stands above and below its pictures.
@@ -77,12 +77,12 @@ impl<'a> Story<'a> {
 }
 
 /// The id that a family of metrics has for a group or kind.
-fn id_of(family: &str, name: &str) -> String {
+fn metric_id(family: &str, name: &str) -> String {
     format!("{family}_{}", snake_case(name))
 }
 
 /// Metrics that are drawn run by run.
-const KEPT: [&str; 4] = ["delay_median_days", "delay_p90_days", "harm_passed_share", "good_blocked_share"];
+const PER_RUN_METRICS: [&str; 4] = ["delay_median_days", "delay_p90_days", "harm_passed_share", "good_blocked_share"];
 
 /// One value per replicate of the metrics that are drawn run by run.
 #[derive(Default)]
@@ -91,7 +91,7 @@ pub struct RunValues(BTreeMap<&'static str, Vec<Option<f64>>>);
 impl RunValues {
     /// Keeps the values if they are drawn; NaN where a run has none.
     pub fn keep(&mut self, id: &str, values: &[f64]) {
-        if let Some(id) = KEPT.into_iter().find(|kept| *kept == id) {
+        if let Some(id) = PER_RUN_METRICS.into_iter().find(|kept| *kept == id) {
             self.0.insert(id, values.iter().map(|value| Some(*value).filter(|value| !value.is_nan())).collect());
         }
     }

@@ -1,14 +1,14 @@
 //! Plots rule sets in a plane, as dots or lines with short labels explained below. The first is black.
 
-use super::axis::{Frame, Scale, along, upward};
-use super::canvas::{Anchor, Canvas, height_of, width_of, wrapped};
-use super::style::{BLACK, LOOKS, LineStyle, MARGIN, NAME, THICK, THIN, VALUE, WHITE, WIDTH};
+use super::axis::{Frame, Scale, along, draw_y_axis};
+use super::canvas::{Anchor, Canvas, height_of, width_of, wrap_text};
+use super::style::{BLACK, LINE_STYLES, LineStyle, MARGIN, NAME, THICK, THIN, VALUE, WHITE, WIDTH};
 use super::{general_page, panel};
 use crate::error::Error;
 use crate::export::{Picture, Plane};
 
 /// Space for sign and mark before a name.
-const INDENT: f64 = 60.0;
+const LEGEND_INDENT: f64 = 60.0;
 
 /// Draws it as SVG.
 ///
@@ -17,11 +17,12 @@ const INDENT: f64 = 60.0;
 pub fn draw(picture: &Picture, planes: &[Plane]) -> Result<String, Error> {
     let tracks =
         planes.iter().take(1).flat_map(|plane| plane.tracks.iter().enumerate()).filter(|(_, track)| !track.points.is_empty());
-    let key: Vec<_> =
-        tracks.map(|(at, track)| (look(at), track, wrapped(&track.name, WIDTH - 2.0 * MARGIN - INDENT, NAME))).collect();
+    let key: Vec<_> = tracks
+        .map(|(at, track)| (track_style(at), track, wrap_text(&track.name, WIDTH - 2.0 * MARGIN - LEGEND_INDENT, NAME)))
+        .collect();
     let heights = [panel::row(220.0), key.iter().map(|(.., lines)| height_of(lines, NAME)).sum()];
     general_page::draw(picture, "Thin lines are 95 % intervals.", heights.into_iter(), |canvas, rooms| {
-        planes.iter().zip(panel::parts(rooms[0], planes.len())).for_each(|(one, room)| plane(canvas, one, room));
+        planes.iter().zip(panel::parts(rooms[0], planes.len())).for_each(|(one, room)| draw_panel(canvas, one, room));
         let mut top = rooms[1].top;
         for (look, track, lines) in &key {
             if track.points.len() > 1 {
@@ -31,33 +32,33 @@ pub fn draw(picture: &Picture, planes: &[Plane]) -> Result<String, Error> {
             }
             canvas.text(&track.mark, (MARGIN + 30.0, top), Anchor::Left, VALUE);
             for line in lines.chunks(1) {
-                canvas.text(&line[0], (MARGIN + INDENT, top), Anchor::Left, NAME);
+                canvas.text(&line[0], (MARGIN + LEGEND_INDENT, top), Anchor::Left, NAME);
                 top += height_of(line, NAME);
             }
         }
     })
 }
 
-fn look(track: usize) -> LineStyle {
-    let coloured = track.checked_sub(1).and_then(|at| LOOKS.into_iter().filter(|look| look.ink != BLACK).cycle().nth(at));
+fn track_style(track: usize) -> LineStyle {
+    let coloured = track.checked_sub(1).and_then(|at| LINE_STYLES.into_iter().filter(|look| look.ink != BLACK).cycle().nth(at));
     coloured.unwrap_or(LineStyle { ink: BLACK, dash: &[] })
 }
 
-fn plane(canvas: &mut Canvas, plane: &Plane, room: Frame) {
-    let room = panel::headed(canvas, room, plane.heading, &plane.note);
+fn draw_panel(canvas: &mut Canvas, plane: &Plane, room: Frame) {
+    let room = panel::draw_heading(canvas, room, plane.heading, &plane.note);
     let points = || plane.tracks.iter().flat_map(|track| &track.points);
     if points().next().is_none() {
-        return panel::nothing(canvas, room, "no run has a value");
+        return panel::draw_placeholder(canvas, room, "no run has a value");
     }
-    let frame = Frame { left: room.left + panel::NUMBERS, right: room.right - 28.0, ..room };
-    let [across, up] = [0, 1].map(|axis| Scale::to(points().map(|point| point[axis][2]).fold(1.0, f64::max), 5));
-    upward(canvas, frame, &up, " %");
+    let frame = Frame { left: room.left + panel::Y_TICK_WIDTH, right: room.right - 28.0, ..room };
+    let [across, up] = [0, 1].map(|axis| Scale::from_zero(points().map(|point| point[axis][2]).fold(1.0, f64::max), 5));
+    draw_y_axis(canvas, frame, &up, " %");
     along(canvas, frame, &across, plane.across.1, &plane.across.0);
     let at = |x: f64, y: f64| (across.at(x, frame.left, frame.right), up.at(y, frame.bottom, frame.top));
     for (idx, track) in plane.tracks.iter().enumerate().rev() {
-        let ink = look(idx).ink;
+        let ink = track_style(idx).ink;
         if track.points.len() > 1 {
-            canvas.dashed(&track.points.iter().map(|[x, y]| at(x[1], y[1])).collect::<Vec<_>>(), THICK, look(idx));
+            canvas.dashed(&track.points.iter().map(|[x, y]| at(x[1], y[1])).collect::<Vec<_>>(), THICK, track_style(idx));
         }
         for [x, y] in &track.points {
             canvas.dot(at(x[1], y[1]), 4.3, WHITE);
@@ -72,7 +73,7 @@ fn plane(canvas: &mut Canvas, plane: &Plane, room: Frame) {
     let mut marks: Vec<((f64, f64), String)> = Vec::new();
     for (track, [x, y]) in plane.tracks.iter().filter_map(|track| Some((track, track.points.last()?))) {
         let dot = at(x[1], y[1]);
-        match marks.iter_mut().find(|(other, _)| Frame::around(*other, 3.0).meets(&Frame::around(dot, 3.0))) {
+        match marks.iter_mut().find(|(other, _)| Frame::around(*other, 3.0).overlaps(&Frame::around(dot, 3.0))) {
             Some((_, mark)) => *mark += &format!(", {}", track.mark),
             None => marks.push((dot, track.mark.clone())),
         }
@@ -80,17 +81,17 @@ fn plane(canvas: &mut Canvas, plane: &Plane, room: Frame) {
     taken.push(Frame { left: room.right, right: f64::MAX, top: f64::MIN, bottom: f64::MAX });
     taken.push(Frame { left: f64::MIN, right: frame.left, top: f64::MIN, bottom: f64::MAX });
     for (dot, mark) in marks {
-        let place = free_place(dot, width_of(&mark, VALUE), &taken);
+        let place = free_label_position(dot, width_of(&mark, VALUE), &taken);
         canvas.text(&mark, (place.left, place.top), Anchor::Left, VALUE);
         taken.push(place);
     }
 }
 
 /// The nearest side or corner of a dot at which a mark covers nothing.
-fn free_place((x, y): (f64, f64), width: f64, taken: &[Frame]) -> Frame {
+fn free_label_position((x, y): (f64, f64), width: f64, taken: &[Frame]) -> Frame {
     let corners =
         |apart: f64| [(apart + 1.0, -5.5), (apart, -13.0), (apart, 2.0), (-apart - width, -13.0), (-apart - width, 2.0)];
     let place = |(dx, dy): (f64, f64)| Frame { left: x + dx, top: y + dy, right: x + dx + width + 1.0, bottom: y + dy + 11.0 };
     let mut places = (0..40).flat_map(|ring| corners(5.0 + 4.0 * f64::from(ring))).map(place);
-    places.find(|place| !taken.iter().any(|other| other.meets(place))).unwrap_or(place((5.0, 2.0)))
+    places.find(|place| !taken.iter().any(|other| other.overlaps(place))).unwrap_or(place((5.0, 2.0)))
 }

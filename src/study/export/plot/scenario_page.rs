@@ -12,16 +12,16 @@
 //! ```
 
 use super::axis::Frame;
-use super::canvas::{Canvas, described, height_of, sheet, wrapped};
-use super::legend::{self, Sign};
+use super::canvas::{Canvas, height_of, render_svg, svg_description, wrap_text};
+use super::legend::{self, LegendEntry};
 use super::style::{HEAD, MARGIN, NOTE, QUESTION, WIDTH};
 use crate::error::Error;
 use crate::export::Head;
 
 /// Space between two rows.
-const BETWEEN: f64 = 20.0;
+const ROW_GAP: f64 = 20.0;
 /// Space that the signs take.
-const SIGNS: f64 = 26.0;
+const LEGEND_HEIGHT: f64 = 26.0;
 
 /// A picture: what it says of itself, and what stands on it.
 pub struct Page<'s> {
@@ -30,7 +30,7 @@ pub struct Page<'s> {
     /// What it shows, in a few words that go on from the scenario's name; empty where the title says it.
     pub subject: &'static str,
     /// What its signs mean; none for a picture that explains them in its panels.
-    pub signs: Vec<Sign>,
+    pub signs: Vec<LegendEntry>,
     /// What its numbers rest on, in sentences.
     pub notes: String,
     /// Height of each row of panels, points; see [`super::panel`].
@@ -52,23 +52,23 @@ pub fn draw(head: &Head, page: Page) -> Result<String, Error> {
         Some(finding) => (finding, format!("{about}. {}", head.question)),
         None => (about, head.question.clone()),
     };
-    let name = wrapped(&title, width, HEAD);
-    let question = wrapped(&question, width, QUESTION);
-    let caption = wrapped(&format!("{} {notes}", head.basis), width, NOTE);
+    let name = wrap_text(&title, width, HEAD);
+    let question = wrap_text(&question, width, QUESTION);
+    let caption = wrap_text(&format!("{} {notes}", head.basis), width, NOTE);
     let under_name = MARGIN - 8.0 + height_of(&name, HEAD) + 2.0;
     let key_top = under_name + height_of(&question, QUESTION) + 12.0;
-    let mut top = key_top + if signs.is_empty() { 0.0 } else { SIGNS } + 10.0;
+    let mut top = key_top + if signs.is_empty() { 0.0 } else { LEGEND_HEIGHT } + 10.0;
     let mut rows = Vec::new();
     for height in heights {
         rows.push(Frame { left: MARGIN, top, right: WIDTH - MARGIN, bottom: top + height });
-        top += height + BETWEEN;
+        top += height + ROW_GAP;
     }
-    let foot = top - BETWEEN + 16.0;
+    let foot = top - ROW_GAP + 16.0;
     let size = (WIDTH, (foot + height_of(&caption, NOTE) + MARGIN - 6.0).ceil());
-    sheet(size, &title, &described(&caption, &head.command), |canvas| {
+    render_svg(size, &title, &svg_description(&caption, &head.command), |canvas| {
         canvas.lines(&name, MARGIN - 8.0, HEAD);
         canvas.lines(&question, under_name, QUESTION);
-        legend::from_left(canvas, (MARGIN, key_top), &signs);
+        legend::draw_left_aligned(canvas, (MARGIN, key_top), &signs);
         draw(canvas, &rows);
         canvas.lines(&caption, foot, NOTE);
     })

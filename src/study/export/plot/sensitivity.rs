@@ -9,7 +9,7 @@
 //!           +----------- size
 //! ```
 
-use super::axis::{Frame, Scale, along, upward};
+use super::axis::{Frame, Scale, along, draw_y_axis};
 use super::canvas::{Anchor, Canvas, width_of};
 use super::labels::shortened;
 use super::style::{BLUE, GREY, Ink, NAME, NOTE, PALE, RED, SMALL, TEXT, THICK, THIN, WHITE};
@@ -18,18 +18,18 @@ use crate::error::Error;
 use crate::export::{Beside, Influence, Picture, Ranking};
 
 /// Inputs that are drawn, and the height of each.
-const MOST: usize = 14;
-const HEIGHT: f64 = 19.0;
+const MAX_ROWS: usize = 14;
+const ROW_HEIGHT: f64 = 19.0;
 
 /// Height of the plane of size and spread.
-const SPREAD: f64 = 170.0;
+const SCATTER_HEIGHT: f64 = 170.0;
 
 /// Space above what stands below, for a word on an upright axis.
-const ABOVE: f64 = 24.0;
+const PANEL_GAP: f64 = 24.0;
 
-const THIN_LINE: &str = " Below the thin line effects differ less from place to place than they are large.";
+const DIAGONAL_CAPTION: &str = " Below the thin line effects differ less from place to place than they are large.";
 
-const EXPLAINED: &str = "Dots are estimates, lines their 95 % intervals. In 19 of 20 studies no input \
+const CAPTION: &str = "Dots are estimates, lines their 95 % intervals. In 19 of 20 studies no input \
     without influence goes beyond its grey tick: dots beyond it are blue, others grey and hollow.";
 
 /// What one outcome depends on, and what stands below.
@@ -41,43 +41,43 @@ type Block = (Ranking<Influence>, Option<Beside>);
 /// When it cannot be drawn.
 pub fn draw(picture: &Picture, outcomes: &[Block]) -> Result<String, Error> {
     let high = |(ranking, beside): &Block| {
-        let below = beside.as_ref().map_or(0.0, |beside| below(beside, ranking) + panel::AXIS + ABOVE);
-        panel::row(ranked(ranking)) + below
+        let below = beside.as_ref().map_or(0.0, |beside| second_panel_height(beside, ranking) + panel::AXIS + PANEL_GAP);
+        panel::row(ranking_height(ranking)) + below
     };
     let spreads = outcomes.iter().any(|(_, beside)| matches!(beside, Some(Beside::Spread(..))));
-    let signs = format!("{EXPLAINED}{}", if spreads { THIN_LINE } else { "" });
+    let signs = format!("{CAPTION}{}", if spreads { DIAGONAL_CAPTION } else { "" });
     general_page::draw(picture, &signs, outcomes.iter().map(high), |canvas, rooms| {
-        outcomes.iter().zip(rooms).for_each(|(outcome, room)| row(canvas, outcome, *room));
+        outcomes.iter().zip(rooms).for_each(|(outcome, room)| draw_outcome(canvas, outcome, *room));
     })
 }
 
 /// Height of a ranking.
-fn ranked(ranking: &Ranking<Influence>) -> f64 {
-    HEIGHT * ranking.rows.len().clamp(3, MOST) as f64
+fn ranking_height(ranking: &Ranking<Influence>) -> f64 {
+    ROW_HEIGHT * ranking.rows.len().clamp(3, MAX_ROWS) as f64
 }
 
 /// Height of what stands below it.
-fn below(beside: &Beside, ranking: &Ranking<Influence>) -> f64 {
+fn second_panel_height(beside: &Beside, ranking: &Ranking<Influence>) -> f64 {
     match beside {
-        Beside::Dots(..) => ranked(ranking),
-        Beside::Spread(..) => SPREAD,
+        Beside::Dots(..) => ranking_height(ranking),
+        Beside::Spread(..) => SCATTER_HEIGHT,
     }
 }
 
-fn row(canvas: &mut Canvas, (ranking, beside): &Block, room: Frame) {
-    let room = panel::headed(canvas, room, &ranking.heading, &ranking.note);
-    dots(canvas, Frame { bottom: room.top + ranked(ranking), ..room }, &ranking.rows, &ranking.what);
+fn draw_outcome(canvas: &mut Canvas, (ranking, beside): &Block, room: Frame) {
+    let room = panel::draw_heading(canvas, room, &ranking.heading, &ranking.note);
+    draw_dot_plot(canvas, Frame { bottom: room.top + ranking_height(ranking), ..room }, &ranking.rows, &ranking.what);
     let Some(beside) = beside else { return };
-    let room = Frame { top: room.bottom - below(beside, ranking), ..room };
+    let room = Frame { top: room.bottom - second_panel_height(beside, ranking), ..room };
     match beside {
-        Beside::Dots(what, influences) => dots(canvas, room, influences, what),
-        Beside::Spread(what, spreads) => spread(canvas, room, spreads, [&ranking.what, what]),
+        Beside::Dots(what, influences) => draw_dot_plot(canvas, room, influences, what),
+        Beside::Spread(what, spreads) => draw_spread_scatter(canvas, room, spreads, [&ranking.what, what]),
     }
 }
 
 /// Dots and intervals, one input below the other.
-fn dots(canvas: &mut Canvas, room: Frame, influences: &[Influence], what: &str) {
-    let shown = &influences[..influences.len().min(MOST)];
+fn draw_dot_plot(canvas: &mut Canvas, room: Frame, influences: &[Influence], what: &str) {
+    let shown = &influences[..influences.len().min(MAX_ROWS)];
     let most = 0.45 * (room.right - room.left);
     let names: Vec<&str> = shown.iter().map(|influence| influence.name.as_str()).collect();
     let names = shortened(&names, most, NAME);
@@ -98,11 +98,11 @@ fn dots(canvas: &mut Canvas, room: Frame, influences: &[Influence], what: &str) 
     for (idx, (one, name)) in shown.iter().zip(names).enumerate() {
         let y = frame.top + (idx as f64 + 0.5) * high;
         canvas.text(&name, (frame.left - 9.0, y - TEXT * 0.55), Anchor::Right, NAME);
-        mark(canvas, one, y, &x);
+        draw_estimate(canvas, one, y, &x);
     }
 }
 
-fn mark(canvas: &mut Canvas, one: &Influence, y: f64, x: &dyn Fn(f64) -> f64) {
+fn draw_estimate(canvas: &mut Canvas, one: &Influence, y: f64, x: &dyn Fn(f64) -> f64) {
     let told = one.floor.is_none_or(|floor| one.value.abs() > floor);
     let ink: Ink = if told { BLUE } else { PALE };
     if let Some(floor) = one.floor {
@@ -119,13 +119,13 @@ fn mark(canvas: &mut Canvas, one: &Influence, y: f64, x: &dyn Fn(f64) -> f64) {
 }
 
 /// Spread against size: inputs on the lower edge act alone and evenly, those high up bend or depend on others.
-fn spread(canvas: &mut Canvas, room: Frame, spreads: &[(String, f64, f64)], [across, up]: [&str; 2]) {
+fn draw_spread_scatter(canvas: &mut Canvas, room: Frame, spreads: &[(String, f64, f64)], [across, up]: [&str; 2]) {
     let largest = |of: fn(&(String, f64, f64)) -> f64| spreads.iter().map(of).fold(0.0, f64::max);
-    let frame = Frame { left: room.left + panel::NUMBERS, right: room.right - 8.0, ..room };
-    let (wide, high) = (Scale::to(largest(|one| one.1), 5), Scale::to(largest(|one| one.2), 5));
+    let frame = Frame { left: room.left + panel::Y_TICK_WIDTH, right: room.right - 8.0, ..room };
+    let (wide, high) = (Scale::from_zero(largest(|one| one.1), 5), Scale::from_zero(largest(|one| one.2), 5));
     along(canvas, frame, &wide, "", across);
-    upward(canvas, frame, &high, "");
-    canvas.text(up, (frame.left - panel::NUMBERS, frame.top - 19.0), Anchor::Left, NOTE);
+    draw_y_axis(canvas, frame, &high, "");
+    canvas.text(up, (frame.left - panel::Y_TICK_WIDTH, frame.top - 19.0), Anchor::Left, NOTE);
     // As large as the effect itself: more than that is not one direction any more.
     let end = wide.max.min(high.max);
     let at = |across: f64, up: f64| (wide.at(across, frame.left, frame.right), high.at(up, frame.bottom, frame.top));
@@ -141,8 +141,8 @@ fn spread(canvas: &mut Canvas, room: Frame, spreads: &[(String, f64, f64)], [acr
             let mut others = places.iter().enumerate().filter(|(other, _)| *other != idx);
             room.left > frame.left
                 && room.right < frame.right + 8.0
-                && !taken.iter().any(|other| room.meets(other))
-                && !others.any(|(_, place)| room.meets(&Frame::around(*place, 4.0)))
+                && !taken.iter().any(|other| room.overlaps(other))
+                && !others.any(|(_, place)| room.overlaps(&Frame::around(*place, 4.0)))
         };
         if let Some(room) = [x + 7.0, x - 7.0 - long].map(lines).into_iter().find(free) {
             canvas.text(name, (room.left, y - SMALL * 0.55), Anchor::Left, NOTE);

@@ -1,25 +1,25 @@
 //! Small multiples: one ribbon panel per item, all on the same scales.
 
-use super::axis::{self, Frame, upward};
+use super::axis::{self, Frame, draw_y_axis};
 use super::canvas::{Anchor, Canvas};
 use super::labels::shortened;
-use super::over_time::{Ground, last_day, reason};
-use super::panel::{self, NUMBERS};
+use super::over_time::{TimeAxes, empty_reason, last_day};
+use super::panel::{self, Y_TICK_WIDTH};
 use super::ribbon;
 use super::style::{GREY, NAME, NOTE, SMALL, THIN};
 use crate::folder::Date;
 
 /// Most things that are drawn.
-pub const MOST: usize = 12;
+pub const MAX_PANELS: usize = 12;
 
 /// Most of them beside each other.
-const COLUMNS: usize = 4;
+const MAX_COLUMNS: usize = 4;
 
 /// Height of one, of its name above it, and of the space below it.
-const PLOT: f64 = 84.0;
-const ABOVE: f64 = 18.0;
-const BELOW: f64 = 16.0;
-const BETWEEN: f64 = 16.0;
+const PLOT_HEIGHT: f64 = 84.0;
+const TITLE_HEIGHT: f64 = 18.0;
+const ROW_GAP: f64 = 16.0;
+const COLUMN_GAP: f64 = 16.0;
 
 /// One of the things: its name and its values.
 pub struct Multiple<'d> {
@@ -31,8 +31,8 @@ pub struct Multiple<'d> {
 
 /// Height that `n` of them take, points.
 pub fn height(n: usize) -> f64 {
-    let n = n.clamp(1, MOST);
-    n.div_ceil(columns(n, COLUMNS)) as f64 * (ABOVE + PLOT + BELOW) - BELOW
+    let n = n.clamp(1, MAX_PANELS);
+    n.div_ceil(columns(n, MAX_COLUMNS)) as f64 * (TITLE_HEIGHT + PLOT_HEIGHT + ROW_GAP) - ROW_GAP
 }
 
 /// Columns for `n` things: as many as they are up to `most`, else this or one less, whichever leaves fewer places empty.
@@ -43,35 +43,35 @@ pub fn columns(n: usize, most: usize) -> usize {
 
 /// Draws them row by row.
 pub fn draw(canvas: &mut Canvas, room: Frame, all: &[Multiple], why: &str) {
-    let shown = &all[..all.len().min(MOST)];
+    let shown = &all[..all.len().min(MAX_PANELS)];
     let dates = shown.iter().map(|one| one.dates);
-    let Some(last) = last_day(dates.clone()) else { return panel::nothing(canvas, room, reason(dates, why)) };
+    let Some(last) = last_day(dates.clone()) else { return panel::draw_placeholder(canvas, room, empty_reason(dates, why)) };
     let up = ribbon::scale(shown.iter().flat_map(|one| one.dates), None, 3);
-    let columns = columns(shown.len(), COLUMNS);
-    let wide = (room.right - room.left - NUMBERS + BETWEEN) / columns as f64 - BETWEEN;
+    let columns = columns(shown.len(), MAX_COLUMNS);
+    let wide = (room.right - room.left - Y_TICK_WIDTH + COLUMN_GAP) / columns as f64 - COLUMN_GAP;
     let labels: Vec<&str> = shown.iter().map(|one| one.label.as_str()).collect();
     for (idx, (one, label)) in shown.iter().zip(shortened(&labels, wide, NAME)).enumerate() {
-        let left = room.left + NUMBERS + (idx % columns) as f64 * (wide + BETWEEN);
-        let top = room.top + (idx / columns) as f64 * (ABOVE + PLOT + BELOW) + ABOVE;
-        let frame = Frame { left, top, right: left + wide, bottom: top + PLOT };
-        canvas.text(&label, (left, top - ABOVE), Anchor::Left, NAME);
-        let ground = Ground::new(frame, last, up);
+        let left = room.left + Y_TICK_WIDTH + (idx % columns) as f64 * (wide + COLUMN_GAP);
+        let top = room.top + (idx / columns) as f64 * (TITLE_HEIGHT + PLOT_HEIGHT + ROW_GAP) + TITLE_HEIGHT;
+        let frame = Frame { left, top, right: left + wide, bottom: top + PLOT_HEIGHT };
+        canvas.text(&label, (left, top - TITLE_HEIGHT), Anchor::Left, NAME);
+        let ground = TimeAxes::new(frame, last, up);
         let has_below = idx + columns < shown.len();
-        ground_of(canvas, &ground, idx % columns == 0, !has_below);
+        draw_axes(canvas, &ground, idx % columns == 0, !has_below);
         if one.dates.iter().all(|date| date.mean.is_none()) {
-            canvas.text("no value", (left + wide / 2.0, top + PLOT / 2.0 - SMALL), Anchor::Middle, NOTE);
+            canvas.text("no value", (left + wide / 2.0, top + PLOT_HEIGHT / 2.0 - SMALL), Anchor::Middle, NOTE);
         }
-        ribbon::on(canvas, &ground, one.dates);
+        ribbon::draw_bands(canvas, &ground, one.dates);
     }
 }
 
 /// Axes with numbers only at the left and at the lower end of the whole.
-fn ground_of(canvas: &mut Canvas, ground: &Ground, left: bool, lowest: bool) {
+fn draw_axes(canvas: &mut Canvas, ground: &TimeAxes, left: bool, lowest: bool) {
     let frame = ground.frame;
     if left {
-        upward(canvas, frame, &ground.up, "");
+        draw_y_axis(canvas, frame, &ground.up, "");
     } else {
-        axis::level(canvas, frame, &ground.up);
+        axis::draw_y_grid(canvas, frame, &ground.up);
     }
     if lowest {
         ground.along(canvas, "");

@@ -12,7 +12,7 @@ pub struct Ink(pub u8, pub u8, pub u8, pub f64);
 
 impl Ink {
     /// The same colour, letting the ground through.
-    pub const fn faint(self, cover: f64) -> Ink {
+    pub const fn with_opacity(self, cover: f64) -> Ink {
         Ink(self.0, self.1, self.2, cover)
     }
 }
@@ -52,7 +52,7 @@ pub struct LineStyle {
 }
 
 /// Lines that are compared. Neighbours differ in colour, in lightness and in dash.
-pub const LOOKS: [LineStyle; 8] = [
+pub const LINE_STYLES: [LineStyle; 8] = [
     LineStyle { ink: BLUE, dash: &[] },
     LineStyle { ink: ORANGE, dash: &[8.0, 3.0] },
     LineStyle { ink: GREEN, dash: &[2.0, 2.0] },
@@ -64,10 +64,10 @@ pub const LOOKS: [LineStyle; 8] = [
 ];
 
 /// See [`PALE`].
-pub const OTHERS: LineStyle = LineStyle { ink: PALE, dash: &[] };
+pub const OTHER_GROUPS_STYLE: LineStyle = LineStyle { ink: PALE, dash: &[] };
 
 /// Cover of the band that most runs are in, and of the band of the middle half.
-pub const COVERS: [f64; 2] = [0.18, 0.38];
+pub const BAND_OPACITIES: [f64; 2] = [0.18, 0.38];
 
 /// Width of a picture.
 pub const WIDTH: f64 = 600.0;
@@ -86,7 +86,7 @@ pub const LEADING: f64 = 1.42;
 
 /// How a text looks.
 #[derive(Clone, Copy, Debug)]
-pub struct Type {
+pub struct Font {
     /// Size, points.
     pub size: f64,
     /// Whether it is bold.
@@ -96,21 +96,21 @@ pub struct Type {
 }
 
 /// The title of a picture.
-pub const HEAD: Type = Type { size: 16.5, bold: true, ink: BLACK };
+pub const HEAD: Font = Font { size: 16.5, bold: true, ink: BLACK };
 /// The question below it.
-pub const QUESTION: Type = Type { size: TEXT + 1.0, bold: false, ink: GREY };
+pub const QUESTION: Font = Font { size: TEXT + 1.0, bold: false, ink: GREY };
 /// The question of a panel.
-pub const PANEL: Type = Type { size: 13.0, bold: true, ink: BLACK };
+pub const PANEL: Font = Font { size: 13.0, bold: true, ink: BLACK };
 /// What explains, and numbers at axes.
-pub const NOTE: Type = Type { size: SMALL, bold: false, ink: GREY };
+pub const NOTE: Font = Font { size: SMALL, bold: false, ink: GREY };
 /// Names of what is drawn.
-pub const NAME: Type = Type { size: TEXT, bold: false, ink: BLACK };
+pub const NAME: Font = Font { size: TEXT, bold: false, ink: BLACK };
 /// Those that stand out.
-pub const STRONG: Type = Type { size: TEXT, bold: true, ink: BLACK };
+pub const STRONG: Font = Font { size: TEXT, bold: true, ink: BLACK };
 /// Names that have little room.
-pub const WORD: Type = Type { size: SMALL, bold: false, ink: BLACK };
+pub const WORD: Font = Font { size: SMALL, bold: false, ink: BLACK };
 /// Numbers beside what they are of.
-pub const VALUE: Type = Type { size: SMALL, bold: true, ink: BLACK };
+pub const VALUE: Font = Font { size: SMALL, bold: true, ink: BLACK };
 
 /// Width of thin lines.
 pub const THIN: f64 = 0.8;

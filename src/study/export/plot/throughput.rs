@@ -3,17 +3,17 @@
 use super::Story;
 use super::axis::Frame;
 use super::canvas::Canvas;
-use super::interval_rows::{self, Across, Span};
+use super::interval_rows::{self, Span, ValueAxis};
 use super::legend;
 use super::number::Notation;
-use super::panel::{self, NUMBERS, headed};
+use super::panel::{self, Y_TICK_WIDTH, draw_heading};
 use super::ribbon;
 use super::scenario_page::Page;
 use super::style::{BLUE, RED};
 use super::titles;
 
 /// Height of a panel over time.
-const PLOT: f64 = 130.0;
+const PLOT_HEIGHT: f64 = 130.0;
 
 const DECIDED: &str = "decisions_per_month";
 const DELIVERED: &str = "delivered_value_per_month";
@@ -40,10 +40,10 @@ pub fn page<'s>(story: &'s Story) -> Page<'s> {
             "Delays are those of decisions made, in the runs that made any of the kind; what still waits is in the picture of \
                 delays and errors."
                 .to_owned(),
-        rows: over.iter().map(|_| PLOT).chain([interval_rows::height(n_kinds)]).map(panel::row).collect(),
+        rows: over.iter().map(|_| PLOT_HEIGHT).chain([interval_rows::height(n_kinds)]).map(panel::row).collect(),
         draw: Box::new(move |canvas, rows| {
-            over.iter().zip(rows).for_each(|(panel, row)| over_time(canvas, *row, story, *panel));
-            let room = headed(
+            over.iter().zip(rows).for_each(|(panel, row)| draw_series_panel(canvas, *row, story, *panel));
+            let room = draw_heading(
                 canvas,
                 rows[over.len()],
                 "Which decisions take longest?",
@@ -51,7 +51,7 @@ pub fn page<'s>(story: &'s Story) -> Page<'s> {
             );
             let span = |(label, id): (String, String)| Span { label, summary: story.summary(&id).copied(), inks: [RED, BLUE] };
             let spans: Vec<Span> = story.kinds(DELAY).into_iter().map(span).collect();
-            let across = Across {
+            let across = ValueAxis {
                 measure: Notation::DAYS,
                 unit: "",
                 what: "days from submission to decision",
@@ -62,7 +62,7 @@ pub fn page<'s>(story: &'s Story) -> Page<'s> {
     }
 }
 
-fn over_time(canvas: &mut Canvas, room: Frame, story: &Story, (question, note, id, why): (&str, &str, &str, &str)) {
-    let room = headed(canvas, room, question, note);
-    ribbon::draw(canvas, Frame { left: room.left + NUMBERS, ..room }, story.series(id), None, why);
+fn draw_series_panel(canvas: &mut Canvas, room: Frame, story: &Story, (question, note, id, why): (&str, &str, &str, &str)) {
+    let room = draw_heading(canvas, room, question, note);
+    ribbon::draw(canvas, Frame { left: room.left + Y_TICK_WIDTH, ..room }, story.series(id), None, why);
 }

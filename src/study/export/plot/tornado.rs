@@ -8,16 +8,16 @@
 use super::axis::{Frame, Scale, along};
 use super::canvas::{Anchor, Canvas, width_of};
 use super::labels::shortened;
-use super::style::{BLACK, BLUE, NAME, NOTE, ORANGE, SMALL, TEXT, THIN, Type};
+use super::style::{BLACK, BLUE, Font, NAME, NOTE, ORANGE, SMALL, TEXT, THIN};
 use super::{general_page, panel};
 use crate::error::Error;
 use crate::export::{Bar, BarEnd, Picture, Ranking};
 
 /// Bars that are drawn, and the height of each.
-const MOST: usize = 12;
-const HEIGHT: f64 = 21.0;
+const MAX_BARS: usize = 12;
+const ROW_HEIGHT: f64 = 21.0;
 
-const EXPLAINED: &str = "Each number alone was halved (blue) and doubled (orange, lower), or moved as far towards it as the scenario \
+const CAPTION: &str = "Each number alone was halved (blue) and doubled (orange, lower), or moved as far towards it as the scenario \
     allows, under the same dice; where it went stands at the bar's end. Thin lines are 95 % intervals of the paired difference.";
 
 /// Draws it as SVG.
@@ -25,18 +25,18 @@ const EXPLAINED: &str = "Each number alone was halved (blue) and doubled (orange
 /// # Errors
 /// When it cannot be drawn.
 pub fn draw(picture: &Picture, outcomes: &[Ranking<Bar>]) -> Result<String, Error> {
-    let heights = outcomes.iter().map(|outcome| panel::row(HEIGHT * outcome.rows.len().clamp(2, MOST) as f64));
-    general_page::draw(picture, EXPLAINED, heights, |canvas, rooms| {
-        outcomes.iter().zip(rooms).for_each(|(outcome, room)| bars(canvas, outcome, *room));
+    let heights = outcomes.iter().map(|outcome| panel::row(ROW_HEIGHT * outcome.rows.len().clamp(2, MAX_BARS) as f64));
+    general_page::draw(picture, CAPTION, heights, |canvas, rooms| {
+        outcomes.iter().zip(rooms).for_each(|(outcome, room)| draw_panel(canvas, outcome, *room));
     })
 }
 
-fn bars(canvas: &mut Canvas, outcome: &Ranking<Bar>, room: Frame) {
-    let room = panel::headed(canvas, room, &outcome.heading, &outcome.note);
+fn draw_panel(canvas: &mut Canvas, outcome: &Ranking<Bar>, room: Frame) {
+    let room = panel::draw_heading(canvas, room, &outcome.heading, &outcome.note);
     if outcome.rows.is_empty() {
-        return panel::nothing(canvas, room, "none of the numbers moves it in any run");
+        return panel::draw_placeholder(canvas, room, "none of the numbers moves it in any run");
     }
-    let shown = &outcome.rows[..outcome.rows.len().min(MOST)];
+    let shown = &outcome.rows[..outcome.rows.len().min(MAX_BARS)];
     let names: Vec<&str> = shown.iter().map(|bar| bar.name.as_str()).collect();
     let names = shortened(&names, 0.42 * (room.right - room.left), NAME);
     let wide = names.iter().map(|name| width_of(name, NAME)).fold(0.0, f64::max);
@@ -56,13 +56,13 @@ fn bars(canvas: &mut Canvas, outcome: &Ranking<Bar>, room: Frame) {
     for (idx, (bar, name)) in shown.iter().zip(names).enumerate() {
         let y = frame.top + (idx as f64 + 0.5) * high;
         canvas.text(&name, (frame.left - 9.0, y - TEXT * 0.55), Anchor::Right, NAME);
-        bar_at(canvas, bar, y, &x);
+        draw_bar(canvas, bar, y, &x);
     }
     canvas.line(&[(x(0.0), frame.top), (x(0.0), frame.bottom)], THIN, BLACK);
 }
 
 /// The two sides share a row: half above, double below, so that neither hides the other.
-fn bar_at(canvas: &mut Canvas, bar: &Bar, y: f64, x: &dyn Fn(f64) -> f64) {
+fn draw_bar(canvas: &mut Canvas, bar: &Bar, y: f64, x: &dyn Fn(f64) -> f64) {
     for end in &bar.ends {
         let (top, ink) = if end.is_double { (y + 0.5, ORANGE) } else { (y - 7.5, BLUE) };
         let BarEnd { value, interval, to, .. } = end;
@@ -71,6 +71,6 @@ fn bar_at(canvas: &mut Canvas, bar: &Bar, y: f64, x: &dyn Fn(f64) -> f64) {
         let (low, high) = interval.unwrap_or((*value, *value));
         canvas.line(&[(x(low), top + 3.5), (x(high), top + 3.5)], THIN, BLACK);
         let (side, place) = if *value < 0.0 { (Anchor::Right, x(low) - 4.0) } else { (Anchor::Left, x(high) + 4.0) };
-        canvas.text(to, (place, top - 2.5), side, Type { size: SMALL - 1.5, ..NOTE });
+        canvas.text(to, (place, top - 2.5), side, Font { size: SMALL - 1.5, ..NOTE });
     }
 }

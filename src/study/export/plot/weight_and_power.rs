@@ -10,26 +10,26 @@
 //!   caption: method
 //! ```
 
-use super::axis::{Frame, Scale, along, upward};
-use super::canvas::{Anchor, Canvas, described, height_of, sheet, width_of, wrapped};
-use super::panel::NUMBERS;
+use super::axis::{Frame, Scale, along, draw_y_axis};
+use super::canvas::{Anchor, Canvas, height_of, render_svg, svg_description, width_of, wrap_text};
+use super::panel::Y_TICK_WIDTH;
 use super::style::{BLUE, GREY, HEAD, MARGIN, NOTE, PANEL, QUESTION, RED, SMALL, THIN, VALUE, WHITE, WIDTH};
 use crate::error::Error;
 use crate::export::{Dot, Picture};
 
 /// Edge of the square that the dots are in.
-const EDGE: f64 = 500.0;
+const PLOT_SIZE: f64 = 500.0;
 /// Space above it for what the signs mean.
-const LEGEND: f64 = 44.0;
+const LEGEND_HEIGHT: f64 = 44.0;
 /// Space for an axis below.
-const AXIS: f64 = 42.0;
+const AXIS_HEIGHT: f64 = 42.0;
 /// Radius of a disc; that of a ring is larger, so that both are seen where they meet.
-const DISC: f64 = 3.6;
-const RING: f64 = 6.2;
+const DISC_RADIUS: f64 = 3.6;
+const RING_RADIUS: f64 = 6.2;
 /// Names that are written beside dots at most.
-const NAMED: usize = 14;
+const MAX_LABELS: usize = 14;
 /// Dots above which they are drawn smaller.
-const CROWD: usize = 60;
+const MAX_UNCROWDED_DOTS: usize = 60;
 
 /// Draws it as SVG.
 ///
@@ -37,23 +37,23 @@ const CROWD: usize = 60;
 /// When it cannot be drawn.
 pub fn draw(picture: &Picture, dots: &[Dot]) -> Result<String, Error> {
     let width = WIDTH - 2.0 * MARGIN;
-    let title = wrapped(&picture.title, width, HEAD);
-    let rule = wrapped(&picture.question, width, QUESTION);
+    let title = wrap_text(&picture.title, width, HEAD);
+    let rule = wrap_text(&picture.question, width, QUESTION);
     let under_title = MARGIN + height_of(&title, HEAD);
-    let spots = spots(dots);
-    let caption = wrapped(&caption(picture, dots, &spots), width, NOTE);
+    let spots = cluster_dots(dots);
+    let caption = wrap_text(&caption(picture, dots, &spots), width, NOTE);
     let head = under_title + height_of(&rule, QUESTION) + 18.0;
-    let top = head + 20.0 + LEGEND;
-    let frame = Frame { left: MARGIN + NUMBERS, top, right: MARGIN + NUMBERS + EDGE, bottom: top + EDGE };
-    let foot = frame.bottom + AXIS + 14.0;
+    let top = head + 20.0 + LEGEND_HEIGHT;
+    let frame = Frame { left: MARGIN + Y_TICK_WIDTH, top, right: MARGIN + Y_TICK_WIDTH + PLOT_SIZE, bottom: top + PLOT_SIZE };
+    let foot = frame.bottom + AXIS_HEIGHT + 14.0;
     let height = foot + height_of(&caption, NOTE) + MARGIN - 6.0;
-    let words = format!("{}. {}", picture.question, described(&caption, picture.command));
-    sheet((WIDTH, height.ceil()), &picture.title, &words, |canvas| {
+    let words = format!("{}. {}", picture.question, svg_description(&caption, picture.command));
+    render_svg((WIDTH, height.ceil()), &picture.title, &words, |canvas| {
         canvas.lines(&title, MARGIN - 8.0, HEAD);
         canvas.lines(&rule, under_title - 6.0, QUESTION);
         canvas.text("Share of power", (MARGIN, head), Anchor::Left, PANEL);
-        panel(canvas, frame, &spots);
-        legend(canvas, frame);
+        draw_panel(canvas, frame, &spots);
+        draw_legend(canvas, frame);
         canvas.lines(&caption, foot, NOTE);
     })
 }
@@ -61,7 +61,8 @@ pub fn draw(picture: &Picture, dots: &[Dot]) -> Result<String, Error> {
 fn caption(picture: &Picture, dots: &[Dot], spots: &[Cluster]) -> String {
     let seats = dots.len();
     let s = if seats == 1 { "" } else { "s" };
-    let arms = if spots.len() <= CROWD && dots.iter().any(is_sampled) { " Upright lines are 95 % intervals." } else { "" };
+    let arms =
+        if spots.len() <= MAX_UNCROWDED_DOTS && dots.iter().any(is_sampled) { " Upright lines are 95 % intervals." } else { "" };
     format!("{seats} seat{s}; those with the same weight and power share a dot. Power at rest, {}.{arms}", picture.note)
 }
 
@@ -87,7 +88,7 @@ impl Cluster<'_> {
 }
 
 /// Seats by place, the most powerful first.
-fn spots<'s>(dots: &[Dot<'s>]) -> Vec<Cluster<'s>> {
+fn cluster_dots<'s>(dots: &[Dot<'s>]) -> Vec<Cluster<'s>> {
     let place = |dot: &Dot| [dot.weight, dot.banzhaf.value, dot.shapley.value].map(f64::to_bits);
     let mut spots: Vec<Cluster> = Vec::new();
     let mut sorted: Vec<&Dot> = dots.iter().collect();
@@ -102,45 +103,45 @@ fn spots<'s>(dots: &[Dot<'s>]) -> Vec<Cluster<'s>> {
     spots
 }
 
-fn panel(canvas: &mut Canvas, frame: Frame, spots: &[Cluster]) {
+fn draw_panel(canvas: &mut Canvas, frame: Frame, spots: &[Cluster]) {
     let shares = |spot: &Cluster| [spot.dot.weight, spot.dot.banzhaf.high, spot.dot.shapley.high];
     let most = 100.0 * spots.iter().flat_map(shares).fold(0.0, f64::max);
-    let scale = Scale::to(most * 1.04, 6);
-    upward(canvas, frame, &scale, " %");
+    let scale = Scale::from_zero(most * 1.04, 6);
+    draw_y_axis(canvas, frame, &scale, " %");
     along(canvas, frame, &scale, " %", "share of weight");
     canvas.line(&[(frame.left, frame.bottom), (frame.right, frame.top)], THIN, GREY);
     let at = |x: f64, y: f64| (scale.at(100.0 * x, frame.left, frame.right), scale.at(100.0 * y, frame.bottom, frame.top));
     // Many overlap: they are smaller, and intervals are left out.
-    let crowded = spots.len() > CROWD;
+    let crowded = spots.len() > MAX_UNCROWDED_DOTS;
     let (arms, size) = (!crowded, if crowded { 0.7 } else { 1.0 });
     for spot in spots {
         let Dot { weight, banzhaf, shapley, .. } = spot.dot;
         for share in [banzhaf, shapley].iter().filter(|share| arms && share.high > share.low) {
             canvas.line(&[at(weight, share.low), at(weight, share.high)], THIN, GREY);
         }
-        ring(canvas, at(weight, shapley.value), size);
+        draw_ring(canvas, at(weight, shapley.value), size);
     }
     for spot in spots {
-        canvas.dot(at(spot.dot.weight, spot.dot.banzhaf.value), size * DISC, BLUE);
+        canvas.dot(at(spot.dot.weight, spot.dot.banzhaf.value), size * DISC_RADIUS, BLUE);
     }
     let places: Vec<[(f64, f64); 2]> =
         spots.iter().map(|Cluster { dot, .. }| [at(dot.weight, dot.banzhaf.value), at(dot.weight, dot.shapley.value)]).collect();
-    label(canvas, frame, spots, &places);
+    draw_labels(canvas, frame, spots, &places);
 }
 
-fn ring(canvas: &mut Canvas, centre: (f64, f64), size: f64) {
-    canvas.dot(centre, size * RING, RED);
-    canvas.dot(centre, size * (RING - 1.7), WHITE);
+fn draw_ring(canvas: &mut Canvas, centre: (f64, f64), size: f64) {
+    canvas.dot(centre, size * RING_RADIUS, RED);
+    canvas.dot(centre, size * (RING_RADIUS - 1.7), WHITE);
 }
 
 /// Names beside the dots where there is room, those of the most powerful first.
-fn label(canvas: &mut Canvas, frame: Frame, spots: &[Cluster], places: &[[(f64, f64); 2]]) {
-    let mut taken: Vec<Frame> = places.iter().flatten().map(|&place| Frame::around(place, RING + 1.0)).collect();
-    for (spot, place) in spots.iter().zip(places).take(NAMED) {
+fn draw_labels(canvas: &mut Canvas, frame: Frame, spots: &[Cluster], places: &[[(f64, f64); 2]]) {
+    let mut taken: Vec<Frame> = places.iter().flatten().map(|&place| Frame::around(place, RING_RADIUS + 1.0)).collect();
+    for (spot, place) in spots.iter().zip(places).take(MAX_LABELS) {
         let text = spot.label();
         let (width, height) = (width_of(&text, VALUE) + 4.0, SMALL * 1.5);
         let room = |left: f64, top: f64| Frame { left, top, right: left + width, bottom: top + height };
-        let beside = RING + 4.0;
+        let beside = RING_RADIUS + 4.0;
         let corners = place.iter().flat_map(|&(x, y)| {
             [
                 (x + beside, y - height / 2.0),
@@ -161,23 +162,23 @@ fn label(canvas: &mut Canvas, frame: Frame, spots: &[Cluster], places: &[[(f64, 
         };
         let free = corners
             .map(|(left, top)| room(left, top))
-            .filter(|at| inside(at) && !taken.iter().any(|other| other.meets(at)))
+            .filter(|at| inside(at) && !taken.iter().any(|other| other.overlaps(at)))
             .min_by_key(crosses);
         let Some(at) = free else { continue };
-        canvas.fill_box((at.left, at.top), (at.right, at.bottom), WHITE.faint(0.8));
+        canvas.fill_box((at.left, at.top), (at.right, at.bottom), WHITE.with_opacity(0.8));
         canvas.text(&text, (at.left + 2.0, at.top + SMALL * 0.25), Anchor::Left, VALUE);
         taken.push(at);
     }
 }
 
 /// What the signs mean, in two lines above the frame.
-fn legend(canvas: &mut Canvas, frame: Frame) {
-    let row = |n: f64| frame.top - LEGEND + 4.0 + n * 17.0;
+fn draw_legend(canvas: &mut Canvas, frame: Frame) {
+    let row = |n: f64| frame.top - LEGEND_HEIGHT + 4.0 + n * 17.0;
     let middle = |n: f64| row(n) + SMALL * 0.6;
-    let (left, half) = (frame.left, frame.left + EDGE * 0.42);
-    canvas.dot((left + 8.0, middle(0.0)), DISC, BLUE);
+    let (left, half) = (frame.left, frame.left + PLOT_SIZE * 0.42);
+    canvas.dot((left + 8.0, middle(0.0)), DISC_RADIUS, BLUE);
     canvas.text("Banzhaf: share of all swings", (left + 22.0, row(0.0)), Anchor::Left, NOTE);
-    ring(canvas, (half + 8.0, middle(0.0)), 1.0);
+    draw_ring(canvas, (half + 8.0, middle(0.0)), 1.0);
     canvas.text("Shapley-Shubik: share of all orders", (half + 22.0, row(0.0)), Anchor::Left, NOTE);
     canvas.line(&[(left + 1.0, middle(1.0) + 5.0), (left + 15.0, middle(1.0) - 5.0)], THIN, GREY);
     canvas.text("power equals weight; above it, more say than votes", (left + 22.0, row(1.0)), Anchor::Left, NOTE);
@@ -217,7 +218,7 @@ mod tests {
     fn equals_share_a_dot_and_a_label() {
         let third = Estimate::exact(1.0 / 3.0);
         let dot = |name| Dot { name, weight: 0.2, banzhaf: third, shapley: third };
-        let spots = spots(&["a", "b", "c", "d", "e"].map(dot));
+        let spots = cluster_dots(&["a", "b", "c", "d", "e"].map(dot));
         assert_eq!(spots.len(), 1);
         assert_eq!(spots[0].label(), "a, b and 3 more");
     }

@@ -18,14 +18,14 @@ pub struct Lever {
 }
 
 /// The longest step, in units of the shortest, from which on small numbers would lie on each other.
-const UNEVEN: f64 = 7.5;
+const LOG_SCALE_STEP_RATIO: f64 = 7.5;
 
 impl Lever {
     /// A lever by its cells, one per setting.
     pub fn of(name: &str, cells: &[&str]) -> Lever {
-        let written = as_written(cells).or_else(|| of_one_scale(cells));
+        let written = numbers_with_common_suffix(cells).or_else(|| numbers_on_common_scale(cells));
         let (numbers, suffix) = written.map_or((None, String::new()), |(numbers, suffix)| (Some(numbers), suffix));
-        let by_ratio = numbers.as_deref().is_some_and(is_by_ratio);
+        let by_ratio = numbers.as_deref().is_some_and(needs_log_scale);
         Lever { name: name.to_owned(), numbers, suffix, by_ratio }
     }
 
@@ -36,7 +36,7 @@ impl Lever {
 }
 
 /// Quantities with the same words behind each number: the numbers as they stand there.
-fn as_written(cells: &[&str]) -> Option<(Vec<f64>, String)> {
+fn numbers_with_common_suffix(cells: &[&str]) -> Option<(Vec<f64>, String)> {
     let split = |cell: &&str| {
         quantity(cell)?;
         let end = cell.find(|letter: char| !letter.is_ascii_digit() && !"._-".contains(letter)).unwrap_or(cell.len());
@@ -50,7 +50,7 @@ fn as_written(cells: &[&str]) -> Option<(Vec<f64>, String)> {
 }
 
 /// Quantities of one scale, in its unit.
-fn of_one_scale(cells: &[&str]) -> Option<(Vec<f64>, String)> {
+fn numbers_on_common_scale(cells: &[&str]) -> Option<(Vec<f64>, String)> {
     let read: Vec<(Scale, f64)> = cells.iter().map(|cell| quantity(cell)).collect::<Option<_>>()?;
     let first = read.first()?.0;
     let (factor, suffix) = first.shown();
@@ -58,11 +58,11 @@ fn of_one_scale(cells: &[&str]) -> Option<(Vec<f64>, String)> {
     alike.then(|| (read.into_iter().map(|(_, number)| factor * number).collect(), suffix.to_owned()))
 }
 
-fn is_by_ratio(numbers: &[f64]) -> bool {
+fn needs_log_scale(numbers: &[f64]) -> bool {
     let sorted = distinct(numbers);
     let steps = sorted.windows(2).map(|pair| pair[1] - pair[0]);
     let (shortest, longest) = steps.fold((f64::INFINITY, 0.0_f64), |(low, high), step| (low.min(step), high.max(step)));
-    sorted.len() > 2 && sorted[0] > 0.0 && longest > UNEVEN * shortest
+    sorted.len() > 2 && sorted[0] > 0.0 && longest > LOG_SCALE_STEP_RATIO * shortest
 }
 
 #[cfg(test)]

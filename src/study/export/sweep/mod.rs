@@ -10,7 +10,7 @@ mod plot_data;
 mod series;
 mod summaries;
 
-pub(super) use summaries::tell;
+pub(super) use summaries::summarise_points;
 pub use summaries::{SweepSummary, read_back};
 
 use super::Plots;
@@ -24,16 +24,20 @@ use rayon::ThreadPool;
 
 /// The shape of the rows of a sweep.
 pub fn layout(plan: &Plan) -> Layout {
-    let stem = |point: &Point| Stem { point: point.id.clone(), cells: commas(&point.values), dates: Dates::of(&point.scenario) };
+    let stem = |point: &Point| Stem {
+        point: point.id.clone(),
+        cells: comma_prefixed_cells(&point.values),
+        dates: Dates::of(&point.scenario),
+    };
     let axes: Vec<String> = plan.axes.iter().map(|axis| axis.path.clone()).collect();
-    let header = layout::header(&plan.columns, &commas(&axes));
+    let header = layout::header(&plan.columns, &comma_prefixed_cells(&axes));
     let dated = plan.dated.iter().map(|&column| plan.columns[column].id.clone()).collect();
     let n_stage_values = if plan.counts_stages { StageLedger::n_values(&plan.base) } else { 0 };
     let layout = Layout::new(plan.points.iter().map(stem).collect(), plan.columns.len(), dated, header);
     Layout { n_stage_values, model_version: plan.model_version.clone(), ..layout }
 }
 
-fn commas(cells: &[String]) -> String {
+fn comma_prefixed_cells(cells: &[String]) -> String {
     cells.iter().map(|cell| format!(",{}", csv_cell(cell))).collect()
 }
 
@@ -90,10 +94,10 @@ pub fn finish_raw(ending: &Ending, rows: &Rows, order: &[u32]) -> Result<(), Err
 /// When the sidecar cannot be read or the disk refuses. Each file is then either as it was or whole.
 pub fn finish(ending: &Ending, rows: &Rows, order: &[u32]) -> Result<SweepSummary, Error> {
     let Ending { folder, plan, command, threads, plots, .. } = *ending;
-    let (told, hashed) = threads.install(|| rayon::join(|| tell(plan, rows, order, threads), || folder.hash_runs()));
+    let (told, hashed) = threads.install(|| rayon::join(|| summarise_points(plan, rows, order, threads), || folder.hash_runs()));
     let told = told?;
     hashed?;
-    folder.write("summary.csv", &summaries(plan, &told))?;
+    folder.write("summary.csv", &summary_csv(plan, &told))?;
     if plan.dated.is_empty() {
         folder.remove(SERIES)?;
     } else {
@@ -108,7 +112,7 @@ pub fn finish(ending: &Ending, rows: &Rows, order: &[u32]) -> Result<SweepSummar
     Ok(SweepSummary { undrawn, ..told })
 }
 
-fn summaries(plan: &Plan, told: &SweepSummary) -> Vec<u8> {
+fn summary_csv(plan: &Plan, told: &SweepSummary) -> Vec<u8> {
     let axes = plan.axes.iter().map(|axis| axis.path.clone());
     let header = std::iter::once("point".to_owned()).chain(axes).chain(column_names(OF_SUMMARY));
     let of_point = plan.points.iter().zip(&told.points).flat_map(|(point, answers)| {

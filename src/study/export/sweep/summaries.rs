@@ -12,7 +12,7 @@ use rayon::prelude::*;
 use std::collections::BTreeMap;
 
 /// Columns that a thread is given at once: each is read into the same memory.
-const AT_ONCE: usize = 8;
+const COLUMNS_PER_THREAD: usize = 8;
 
 /// What a finished sweep says.
 pub struct SweepSummary {
@@ -45,7 +45,7 @@ impl SweepSummary {
 ///
 /// # Errors
 /// When the rows cannot be read.
-pub fn tell(plan: &Plan, rows: &Rows, order: &[u32], threads: &ThreadPool) -> Result<SweepSummary, Error> {
+pub fn summarise_points(plan: &Plan, rows: &Rows, order: &[u32], threads: &ThreadPool) -> Result<SweepSummary, Error> {
     let columns = |places: &[usize]| -> Vec<(usize, &Column)> {
         places.iter().filter_map(|&at| Some((at, plan.columns.get(at)?))).collect()
     };
@@ -53,21 +53,26 @@ pub fn tell(plan: &Plan, rows: &Rows, order: &[u32], threads: &ThreadPool) -> Re
         plan.points.iter().map(|point| Decisiveness::new(&point.scenario, columns(&point.places))).collect();
     pooled::pool_runs(rows, &mut pools, |row| order[row] as usize)?;
     let spread = Offsets::new(plan, order);
-    let settings = settings(plan);
+    let settings = plan_settings(plan);
     let mut reported = BTreeMap::new();
     let mut points: Vec<Vec<Statistics>> = plan.points.iter().map(|_| Vec::with_capacity(plan.columns.len())).collect();
-    let at_once = AT_ONCE * threads.current_num_threads();
+    let at_once = COLUMNS_PER_THREAD * threads.current_num_threads();
     for first in (0..plan.columns.len()).step_by(at_once) {
         let group = first..plan.columns.len().min(first + at_once);
         let one = |by_point: &mut Vec<f64>, column: usize| -> Result<(Vec<Statistics>, Option<Vec<Sight>>), Error> {
             spread.column(rows, column, by_point)?;
-            let mut answers = spread.answers(by_point, plan.columns[column].unit.kind());
+            let mut answers = spread.statistics_by_point(by_point, plan.columns[column].unit.kind());
             pools.iter().zip(&mut answers).for_each(|(pooled, answer)| pooled.correct(column, answer));
             let sights = plan.reported.contains(&column).then(|| spread.sights(&settings, column, &answers, by_point));
             Ok((answers, sights))
         };
         let seen = threads.install(|| {
-            group.clone().into_par_iter().with_min_len(AT_ONCE).map_init(Vec::new, one).collect::<Result<Vec<_>, Error>>()
+            group
+                .clone()
+                .into_par_iter()
+                .with_min_len(COLUMNS_PER_THREAD)
+                .map_init(Vec::new, one)
+                .collect::<Result<Vec<_>, Error>>()
         })?;
         for (column, (answers, sights)) in group.zip(seen) {
             points.iter_mut().zip(answers).for_each(|(point, answer)| point.push(answer));
@@ -91,13 +96,13 @@ pub fn read_back(folder: &Folder, plan: &Plan) -> Result<SweepSummary, Error> {
         }
     })?;
     points.iter_mut().for_each(|answers| answers.resize(plan.columns.len(), Statistics::default()));
-    let (order, columns) = reported(folder, plan, &numbers)?;
+    let (order, columns) = read_reported_columns(folder, plan, &numbers)?;
     let spread = Offsets::new(plan, &order);
-    let settings = settings(plan);
+    let settings = plan_settings(plan);
     let sights = |(&column, values): (&usize, &Vec<f64>)| {
         let answers: Vec<Statistics> = points.iter().map(|answers| answers[column]).collect();
         let mut by_point = vec![f64::NAN; values.len()];
-        spread.put(0, values, &mut spread.starts.clone(), &mut by_point);
+        spread.scatter_by_point(0, values, &mut spread.starts.clone(), &mut by_point);
         spread.sights(&settings, column, &answers, &by_point)
     };
     let sights = plan.reported.iter().zip(&columns).map(sights).collect();
@@ -105,7 +110,11 @@ pub fn read_back(folder: &Folder, plan: &Plan) -> Result<SweepSummary, Error> {
 }
 
 /// The point of each row of `runs.csv`, and the reported columns.
-fn reported(folder: &Folder, plan: &Plan, numbers: &BTreeMap<&str, usize>) -> Result<(Vec<u32>, Vec<Vec<f64>>), Error> {
+fn read_reported_columns(
+    folder: &Folder,
+    plan: &Plan,
+    numbers: &BTreeMap<&str, usize>,
+) -> Result<(Vec<u32>, Vec<Vec<f64>>), Error> {
     // Keys and axes come before the metrics.
     let first = 4 + plan.axes.len();
     let (mut order, mut columns) = (Vec::new(), vec![Vec::new(); plan.reported.len()]);
@@ -121,7 +130,7 @@ fn reported(folder: &Folder, plan: &Plan, numbers: &BTreeMap<&str, usize>) -> Re
 }
 
 /// The points by settings of the levers.
-fn settings(plan: &Plan) -> Settings {
+fn plan_settings(plan: &Plan) -> Settings {
     let roles: Vec<Option<Role>> = plan.axes.iter().map(|axis| Some(axis.role)).collect();
     let differ = plan.has_seeds() || plan.varies_seed();
     let placed = plan.points.iter().map(|point| (point.values.as_slice(), differ.then(|| point.scenario.seed.to_string())));
@@ -151,11 +160,11 @@ impl<'p> Offsets<'p> {
     pub fn column(&self, rows: &Rows, column: usize, by_point: &mut Vec<f64>) -> Result<(), Error> {
         by_point.resize(self.order.len(), f64::NAN);
         let mut places = self.starts.clone();
-        rows.each_part(&(column..column + 1), |first, values| self.put(first, &values[0], &mut places, by_point))
+        rows.each_part(&(column..column + 1), |first, values| self.scatter_by_point(first, &values[0], &mut places, by_point))
     }
 
     /// Puts the values of rows from `first` on where their points have theirs, each in the order of its replicates.
-    fn put(&self, first: usize, values: &[f64], places: &mut [usize], by_point: &mut [f64]) {
+    fn scatter_by_point(&self, first: usize, values: &[f64], places: &mut [usize], by_point: &mut [f64]) {
         for (point, value) in self.order[first..].iter().zip(values) {
             let place = &mut places[*point as usize];
             by_point[*place] = *value;
@@ -169,7 +178,7 @@ impl<'p> Offsets<'p> {
     }
 
     /// What each point says.
-    fn answers(&self, by_point: &[f64], kind: Kind) -> Vec<Statistics> {
+    fn statistics_by_point(&self, by_point: &[f64], kind: Kind) -> Vec<Statistics> {
         let mut values = Vec::new();
         let answer = |point: usize| {
             values.clear();

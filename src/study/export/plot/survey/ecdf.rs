@@ -1,30 +1,30 @@
 //! Plots the empirical cumulative distribution of each setting's runs.
 
 use super::{Page, better, heading, measure, short_unit};
-use crate::export::plot::axis::{Frame, Reach, Scale};
+use crate::export::plot::axis::{AxisRange, Frame, Scale};
 use crate::export::plot::canvas::{Anchor, Canvas, width_of};
 use crate::export::plot::labels::shortened;
 use crate::export::plot::number::with_places;
 use crate::export::plot::panel;
-use crate::export::plot::style::{GRID, LOOKS, LineStyle, NOTE, SMALL, THICK, THIN, WORD};
+use crate::export::plot::style::{GRID, LINE_STYLES, LineStyle, NOTE, SMALL, THICK, THIN, WORD};
 use crate::export::survey::{Response, Survey};
 use crate::tables::Over;
 use folkmoot_base::stats::quantile;
 use folkmoot_model::metrics::Unit;
 
-const HEIGHT: f64 = 190.0;
+const PLOT_HEIGHT: f64 = 190.0;
 /// Space of the stroke before a name, and from name to name.
-const STROKE: f64 = 38.0;
-const APART: f64 = 19.0;
+const SWATCH_WIDTH: f64 = 38.0;
+const LEGEND_ROW_HEIGHT: f64 = 19.0;
 /// Most space for names beside a panel.
-const NAMES: f64 = 190.0;
+const MAX_LEGEND_WIDTH: f64 = 190.0;
 
 /// Its page; `None` with more settings than lines can be told apart, or without their runs.
 pub fn page(survey: &Survey) -> Option<Page<'_>> {
     // Of yes and no the share says all.
     let spreads = |seen: &&Response| seen.measure.unit != Some(Unit::YesNo) && seen.runs.iter().any(|runs| runs.len() > 1);
     let metrics: Vec<&Response> = survey.drawn().iter().filter(spreads).collect();
-    if survey.settings.len() > LOOKS.len() || metrics.is_empty() {
+    if survey.settings.len() > LINE_STYLES.len() || metrics.is_empty() {
         return None;
     }
     let subject = title(survey, &metrics);
@@ -41,24 +41,24 @@ pub fn page(survey: &Survey) -> Option<Page<'_>> {
     } else {
         format!("The line climbs from none of the {all} to all of them: where it crosses 50 % is the median.{means}")
     };
-    let rows = vec![panel::row(HEIGHT); metrics.len()];
+    let rows = vec![panel::row(PLOT_HEIGHT); metrics.len()];
     Some(Page::titled(&subject, Vec::new(), (notes, rows), move |canvas, rows| {
         for (seen, row) in metrics.iter().zip(rows) {
             let note = format!("{}; up: share of {all} at or below", better(seen));
-            let room = panel::headed(canvas, *row, &heading(seen), &note);
-            one(canvas, room, survey, seen);
+            let room = panel::draw_heading(canvas, *row, &heading(seen), &note);
+            draw_panel(canvas, room, survey, seen);
         }
     }))
 }
 
-fn one(canvas: &mut Canvas, room: Frame, survey: &Survey, seen: &Response) {
+fn draw_panel(canvas: &mut Canvas, room: Frame, survey: &Survey, seen: &Response) {
     let names: Vec<String> = (0..survey.settings.len()).map(|setting| survey.label(setting)).collect();
     let widest = names.iter().map(|name| width_of(name, WORD)).fold(0.0, f64::max);
-    let beside = if names.len() > 1 { (STROKE + widest).min(NAMES) } else { 0.0 };
-    let frame = Frame { left: room.left + panel::NUMBERS + 6.0, right: room.right - beside, ..room };
+    let beside = if names.len() > 1 { (SWATCH_WIDTH + widest).min(MAX_LEGEND_WIDTH) } else { 0.0 };
+    let frame = Frame { left: room.left + panel::Y_TICK_WIDTH + 6.0, right: room.right - beside, ..room };
     let factor = measure(seen.measure.unit).0.factor;
-    let reach = Reach::of(seen.runs.iter().flatten().map(|value| factor * value), 0.03);
-    let shares = Scale::to(100.0, 4);
+    let reach = AxisRange::covering(seen.runs.iter().flatten().map(|value| factor * value), 0.03);
+    let shares = Scale::from_zero(100.0, 4);
     for (value, text) in shares.ticks() {
         let y = shares.at(value, frame.bottom, frame.top);
         canvas.line(&[(frame.left, y), (frame.right, y)], THIN, GRID);
@@ -67,28 +67,28 @@ fn one(canvas: &mut Canvas, room: Frame, survey: &Survey, seen: &Response) {
     reach.draw_x_grid(canvas, frame, reach.ticks(8), short_unit(seen.measure.unit));
     canvas.text(&heading(seen), ((frame.left + frame.right) / 2.0, frame.bottom + 22.0), Anchor::Middle, NOTE);
     let mut ends = Vec::new();
-    for ((runs, look), name) in seen.runs.iter().zip(LOOKS).zip(&names) {
+    for ((runs, look), name) in seen.runs.iter().zip(LINE_STYLES).zip(&names) {
         let mut sorted: Vec<f64> = runs.iter().map(|value| factor * value).collect();
         sorted.sort_by(f64::total_cmp);
         let place = |value: f64, share: f64| {
             (reach.at(value, frame.left, frame.right), shares.at(100.0 * share, frame.bottom, frame.top))
         };
-        canvas.dashed(&steps(&sorted, &place, frame.right), THICK, look);
+        canvas.dashed(&step_line(&sorted, &place, frame.right), THICK, look);
         ends.push((sorted.get(sorted.len() / 2).copied().unwrap_or(f64::INFINITY), name.as_str(), look));
     }
     if names.len() > 1 {
         ends.sort_by(|a, b| a.0.total_cmp(&b.0));
-        listed(canvas, frame, beside - STROKE, &ends);
+        draw_legend(canvas, frame, beside - SWATCH_WIDTH, &ends);
     }
 }
 
 /// Names beside the panel, in the order in which the lines cross the middle from left to right.
-fn listed(canvas: &mut Canvas, frame: Frame, wide: f64, ends: &[(f64, &str, LineStyle)]) {
+fn draw_legend(canvas: &mut Canvas, frame: Frame, wide: f64, ends: &[(f64, &str, LineStyle)]) {
     let names: Vec<&str> = ends.iter().map(|(_, name, _)| *name).collect();
     for (idx, ((_, _, look), name)) in ends.iter().zip(shortened(&names, wide, WORD)).enumerate() {
-        let y = frame.top + (idx as f64 + 0.5) * APART;
+        let y = frame.top + (idx as f64 + 0.5) * LEGEND_ROW_HEIGHT;
         canvas.dashed(&[(frame.right + 10.0, y), (frame.right + 32.0, y)], THICK, *look);
-        canvas.text(&name, (frame.right + STROKE, y - SMALL * 0.55), Anchor::Left, WORD);
+        canvas.text(&name, (frame.right + SWATCH_WIDTH, y - SMALL * 0.55), Anchor::Left, WORD);
     }
 }
 
@@ -126,7 +126,7 @@ fn title(survey: &Survey, metrics: &[&Response]) -> String {
     }
 }
 
-fn steps(sorted: &[f64], place: &impl Fn(f64, f64) -> (f64, f64), right: f64) -> Vec<(f64, f64)> {
+fn step_line(sorted: &[f64], place: &impl Fn(f64, f64) -> (f64, f64), right: f64) -> Vec<(f64, f64)> {
     let n = sorted.len().max(1) as f64;
     let corners = |(idx, value): (usize, &f64)| [idx, idx + 1].map(|rank| place(*value, rank as f64 / n));
     let mut line: Vec<(f64, f64)> = sorted.iter().enumerate().flat_map(corners).collect();

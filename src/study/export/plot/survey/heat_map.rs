@@ -9,22 +9,22 @@ use crate::export::plot::canvas::{Anchor, Canvas, width_of};
 use crate::export::plot::labels::shortened;
 use crate::export::plot::number::{Notation, with_places};
 use crate::export::plot::panel;
-use crate::export::plot::style::{BLUE, GREY, NOTE, RED, SMALL, STRONG, THICK, Type, WHITE, WORD};
+use crate::export::plot::style::{BLUE, Font, GREY, NOTE, RED, SMALL, STRONG, THICK, WHITE, WORD};
 use crate::export::survey::{Response, Survey};
 use folkmoot_base::stats::{Sight, Summary};
 
-const FRAMES: &str = "Red frames: cannot be told from the best, itself among them: the 95 % interval of the difference over the same dice \
+const CAPTION: &str = "Red frames: cannot be told from the best, itself among them: the 95 % interval of the difference over the same dice \
     reaches 0. A map without frames has no such cell, or no other. Darker is more; differences smaller than intervals stay pale.";
 
 /// Height of a cell with its interval, and of one in a map of many rows.
-const TALL: f64 = 42.0;
-const LOW: f64 = 22.0;
+const TALL_CELL_HEIGHT: f64 = 42.0;
+const SHORT_CELL_HEIGHT: f64 = 22.0;
 /// Rows from which on cells are low.
-const MANY: usize = 9;
+const MIN_ROWS_FOR_SHORT_CELLS: usize = 9;
 /// Distance between two cells.
-const APART: f64 = 2.0;
+const CELL_GAP: f64 = 2.0;
 /// Cover of the darkest cell; black text stays readable on it.
-const DARKEST: f64 = 0.62;
+const MAX_OPACITY: f64 = 0.62;
 
 /// Its page; `None` without two levers, or where most pairs of values have no point.
 pub fn page(survey: &Survey) -> Option<Page<'_>> {
@@ -32,37 +32,37 @@ pub fn page(survey: &Survey) -> Option<Page<'_>> {
     if survey.levers.len() != 2 || metrics.is_empty() {
         return None;
     }
-    let (down, along) = (values(survey, 0), values(survey, 1));
+    let (down, along) = (lever_values(survey, 0), lever_values(survey, 1));
     // Samples share no values: a map of them would be empty but for its diagonal.
-    if down.len() * along.len() > 2 * survey.settings.len().max(2) || along.len() > MOST_ALONG {
+    if down.len() * along.len() > 2 * survey.settings.len().max(2) || along.len() > MAX_COLUMNS {
         return None;
     }
-    let beside = if along.len() <= NARROW { 2 } else { 1 };
-    let tall = if down.len() < MANY { TALL } else { LOW };
+    let beside = if along.len() <= MAX_COLUMNS_SIDE_BY_SIDE { 2 } else { 1 };
+    let tall = if down.len() < MIN_ROWS_FOR_SHORT_CELLS { TALL_CELL_HEIGHT } else { SHORT_CELL_HEIGHT };
     let height = panel::row(tall * down.len().max(2) as f64) + if beside == 2 { 14.0 } else { 0.0 };
-    let rest = (format!("{} {FRAMES}", survey.means()), vec![height; metrics.len().div_ceil(beside)]);
+    let rest = (format!("{} {CAPTION}", survey.means()), vec![height; metrics.len().div_ceil(beside)]);
     Some(Page::titled(&title::title(survey), Vec::new(), rest, move |canvas, rows| {
         for (pair, row) in metrics.chunks(beside).zip(rows) {
             for (seen, half) in pair.iter().zip(panel::parts(*row, beside)) {
-                map(canvas, half, survey, (seen, &down, &along));
+                draw_map(canvas, half, survey, (seen, &down, &along));
             }
         }
     }))
 }
 
 /// Columns up to which a map takes half of the width.
-const NARROW: usize = 3;
+const MAX_COLUMNS_SIDE_BY_SIDE: usize = 3;
 
 /// Columns from which on cells are too narrow for a number.
-const MOST_ALONG: usize = 14;
+const MAX_COLUMNS: usize = 14;
 
-fn map(canvas: &mut Canvas, room: Frame, survey: &Survey, (seen, down, along): (&Response, &[&str], &[&str])) {
+fn draw_map(canvas: &mut Canvas, room: Frame, survey: &Survey, (seen, down, along): (&Response, &[&str], &[&str])) {
     let told = match (seen.measure.better.more().is_some(), seen.n_best()) {
         (true, n) if n == survey.settings.len() => "; no cell can be told from the others",
         (true, 1) => "; one cell is the best",
         _ => "",
     };
-    let room = panel::headed(canvas, room, &heading(seen), &format!("{}{told}", better(seen)));
+    let room = panel::draw_heading(canvas, room, &heading(seen), &format!("{}{told}", better(seen)));
     let sight = |place: usize| {
         let (row, column) = (place / along.len(), place % along.len());
         let at = survey.settings.iter().position(|cells| cells[0] == down[row] && cells[1] == along[column]);
@@ -71,20 +71,20 @@ fn map(canvas: &mut Canvas, room: Frame, survey: &Survey, (seen, down, along): (
     let sights: Vec<(usize, usize, Sight)> = (0..down.len() * along.len()).filter_map(sight).collect();
     let summaries: Vec<Summary> = sights.iter().filter_map(|(_, _, sight)| sight.summary).collect();
     if summaries.is_empty() {
-        return panel::nothing(canvas, room, "no run has a value");
+        return panel::draw_placeholder(canvas, room, "no run has a value");
     }
     let good = |sight: &Sight| sight.best || sight.rivals;
     // Where nothing can be told from the best, no cell stands out.
     let tells = sights.iter().any(|(_, _, sight)| !good(sight));
-    let (low, far) = if tells { stretch(&summaries) } else { (0.0, f64::INFINITY) };
+    let (low, far) = if tells { colour_range(&summaries) } else { (0.0, f64::INFINITY) };
     let shade = |mean: f64| if far > 0.0 { (mean - low) / far } else { 0.0 };
     let words = down.iter().map(|word| width_of(word, NOTE)).fold(0.0, f64::max);
     let frame = Frame { left: room.left + words.min(110.0) + 8.0, ..room };
     let (wide, tall) = ((frame.right - frame.left) / along.len() as f64, (frame.bottom - frame.top) / down.len() as f64);
     for (row, column, sight) in &sights {
         let (left, top) = (frame.left + *column as f64 * wide, frame.top + *row as f64 * tall);
-        let place = Frame { left, top, right: left + wide - APART, bottom: top + tall - APART };
-        cell(canvas, place, (sight, tells && good(sight)), measure(seen.measure.unit).0, shade);
+        let place = Frame { left, top, right: left + wide - CELL_GAP, bottom: top + tall - CELL_GAP };
+        draw_cell(canvas, place, (sight, tells && good(sight)), measure(seen.measure.unit).0, shade);
     }
     for (row, word) in shortened(down, 110.0, NOTE).iter().enumerate() {
         let middle = frame.top + (row as f64 + 0.5) * tall - SMALL * 0.6;
@@ -103,7 +103,7 @@ fn map(canvas: &mut Canvas, room: Frame, survey: &Survey, (seen, down, along): (
 
 /// The lowest mean, and how far from it the darkest cell is: as far as the highest; where they lie closer than a typical interval is
 /// long, as far as that, so that what the runs cannot tell stays pale and does not catch the eye.
-fn stretch(summaries: &[Summary]) -> (f64, f64) {
+fn colour_range(summaries: &[Summary]) -> (f64, f64) {
     let means = summaries.iter().map(|summary| summary.mean);
     let low = means.clone().fold(f64::INFINITY, f64::min);
     let high = means.fold(f64::NEG_INFINITY, f64::max);
@@ -114,16 +114,16 @@ fn stretch(summaries: &[Summary]) -> (f64, f64) {
     (low, (high - low).max(typical))
 }
 
-fn cell(canvas: &mut Canvas, frame: Frame, (sight, framed): (&Sight, bool), measure: Notation, shade: impl Fn(f64) -> f64) {
+fn draw_cell(canvas: &mut Canvas, frame: Frame, (sight, framed): (&Sight, bool), measure: Notation, shade: impl Fn(f64) -> f64) {
     let (corner, opposite) = ((frame.left, frame.top), (frame.right, frame.bottom));
     let Some(summary) = sight.summary else {
-        return canvas.fill_box(corner, opposite, GREY.faint(0.08));
+        return canvas.fill_box(corner, opposite, GREY.with_opacity(0.08));
     };
     canvas.fill_box(corner, opposite, WHITE);
-    canvas.fill_box(corner, opposite, BLUE.faint(0.06 + (DARKEST - 0.06) * shade(summary.mean)));
+    canvas.fill_box(corner, opposite, BLUE.with_opacity(0.06 + (MAX_OPACITY - 0.06) * shade(summary.mean)));
     let number = |value: f64| with_places(measure.factor * value, measure.places);
     let middle = (frame.left + frame.right) / 2.0;
-    let fits = |text: &str, look: Type| width_of(text, look) < frame.right - frame.left - 4.0;
+    let fits = |text: &str, look: Font| width_of(text, look) < frame.right - frame.left - 4.0;
     let interval = summary.interval.map(|interval| format!("{} to {}", number(interval.low), number(interval.high)));
     let interval = interval.filter(|text| frame.bottom - frame.top > 32.0 && fits(text, WORD));
     let lines = if interval.is_some() { 14.0 } else { 7.0 };
@@ -141,7 +141,7 @@ fn cell(canvas: &mut Canvas, frame: Frame, (sight, framed): (&Sight, bool), meas
 }
 
 /// The distinct values of a lever: numbers by size, words as they come.
-fn values(survey: &Survey, lever: usize) -> Vec<&str> {
+fn lever_values(survey: &Survey, lever: usize) -> Vec<&str> {
     let mut values: Vec<(&str, f64)> = Vec::new();
     for (setting, cells) in survey.settings.iter().enumerate() {
         let cell = cells[lever].as_str();

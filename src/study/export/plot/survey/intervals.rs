@@ -1,8 +1,8 @@
 //! Plots a row per setting: mean, interval, and bands containing most runs.
 
 use super::{Page, better, heading, measure, signs, title};
-use crate::export::plot::interval_rows::{self, Across, Span};
-use crate::export::plot::legend::What;
+use crate::export::plot::interval_rows::{self, Span, ValueAxis};
+use crate::export::plot::legend::LegendSymbol;
 use crate::export::plot::panel;
 use crate::export::plot::style::{BLUE, GREY, PALE, RED};
 use crate::export::survey::{Response, SAMPLED, Survey};
@@ -13,8 +13,8 @@ pub fn page(survey: &Survey) -> Option<Page<'_>> {
     if n > SAMPLED || n == 0 || metrics.is_empty() {
         return None;
     }
-    let heights = metrics.iter().map(|_| panel::row(interval_rows::height(n.min(interval_rows::MOST)))).collect();
-    let order = match (survey.levers.len(), n > interval_rows::MOST) {
+    let heights = metrics.iter().map(|_| panel::row(interval_rows::height(n.min(interval_rows::MAX_ROWS)))).collect();
+    let order = match (survey.levers.len(), n > interval_rows::MAX_ROWS) {
         (0 | 1, _) => "",
         (_, false) => " The best first.",
         (_, true) => " The twelve best, the best first.",
@@ -25,19 +25,19 @@ pub fn page(survey: &Survey) -> Option<Page<'_>> {
         ""
     };
     let notes = format!("{}{order}{grey}", survey.means());
-    let signs = signs(survey, [What::Interval, What::Half, What::Most]);
+    let signs = signs(survey, [LegendSymbol::Interval, LegendSymbol::Half, LegendSymbol::Most]);
     Some(Page::titled(&title::title(survey), signs, (notes, heights), move |canvas, rows| {
         for (seen, row) in metrics.iter().zip(rows) {
-            let room = panel::headed(canvas, *row, &heading(seen), &seen.measure.definition);
+            let room = panel::draw_heading(canvas, *row, &heading(seen), &seen.measure.definition);
             let (measure, unit) = measure(seen.measure.unit);
-            let across = Across { measure, unit, what: better(seen), why: "no run has a value" };
-            interval_rows::draw(canvas, room, &spans_of(survey, seen), &across);
+            let across = ValueAxis { measure, unit, what: better(seen), why: "no run has a value" };
+            interval_rows::draw(canvas, room, &ranked_spans(survey, seen), &across);
         }
     }))
 }
 
 /// The settings in the order of one lever, else the best first.
-fn spans_of(survey: &Survey, seen: &Response) -> Vec<Span> {
+fn ranked_spans(survey: &Survey, seen: &Response) -> Vec<Span> {
     let n = survey.settings.len();
     let mut order: Vec<usize> = (0..n).collect();
     if let (true, Some(more)) = (survey.levers.len() > 1, seen.measure.better.more()) {
@@ -46,7 +46,7 @@ fn spans_of(survey: &Survey, seen: &Response) -> Vec<Span> {
         };
         order.sort_by(|a, b| score(b).total_cmp(&score(a)).then(a.cmp(b)));
     }
-    order.truncate(interval_rows::MOST);
+    order.truncate(interval_rows::MAX_ROWS);
     let directed = seen.measure.better.more().is_some() && n > 1;
     let span = |setting: usize| {
         let sight = seen.sights[setting];

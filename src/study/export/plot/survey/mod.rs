@@ -17,7 +17,7 @@ mod trends;
 
 use super::axis::Frame;
 use super::canvas::Canvas;
-use super::legend::{Sign, What};
+use super::legend::{LegendEntry, LegendSymbol};
 use super::number::Notation;
 use super::scenario_page::{self, Page};
 use crate::error::Error;
@@ -27,7 +27,7 @@ use folkmoot_base::text::capital;
 use folkmoot_model::metrics::{Better, Unit};
 
 /// Metrics that are drawn: the first of those asked for.
-pub const MOST: usize = 6;
+pub const MAX_METRICS: usize = 6;
 
 /// Draws one kind as SVG; `None` where it does not fit the design.
 ///
@@ -55,7 +55,7 @@ pub fn draw(survey: &Survey, kind: Kind) -> Result<Option<String>, Error> {
 pub fn levers(survey: &Survey) -> Result<Option<String>, Error> {
     let kinds: &[Kind] = match survey.levers.as_slice() {
         [] => &[],
-        [_] if survey.settings.len() <= super::interval_rows::MOST => &[Kind::Intervals],
+        [_] if survey.settings.len() <= super::interval_rows::MAX_ROWS => &[Kind::Intervals],
         [_] => &[Kind::Ribbon, Kind::Intervals],
         _ => &[Kind::Map, Kind::Intervals],
     };
@@ -65,7 +65,7 @@ pub fn levers(survey: &Survey) -> Result<Option<String>, Error> {
 impl Survey {
     /// The metrics that are drawn.
     fn drawn(&self) -> &[Response] {
-        &self.metrics[..self.drawn.min(MOST)]
+        &self.metrics[..self.drawn.min(MAX_METRICS)]
     }
 
     /// What a mean and its interval are over.
@@ -78,7 +78,7 @@ impl<'s> Page<'s> {
     /// A page with its finding as title and rows of these heights, which `draw` fills.
     fn titled(
         finding: &str,
-        signs: Vec<Sign>,
+        signs: Vec<LegendEntry>,
         (notes, rows): (String, Vec<f64>),
         draw: impl FnOnce(&mut Canvas, &[Frame]) + 's,
     ) -> Page<'s> {
@@ -96,8 +96,8 @@ fn heading(seen: &Response) -> String {
 }
 
 /// Signs of what is over that which counts as one.
-fn signs(survey: &Survey, of: [What; 3]) -> Vec<Sign> {
-    of.map(|what| Sign { over: survey.over, ..Sign::of(what) }).to_vec()
+fn signs(survey: &Survey, of: [LegendSymbol; 3]) -> Vec<LegendEntry> {
+    of.map(|what| LegendEntry { over: survey.over, ..LegendEntry::new(what) }).to_vec()
 }
 
 fn better(seen: &Response) -> &'static str {

@@ -1,7 +1,7 @@
 //! Plots the Pareto front of two metrics, and the dominated settings.
 
 use super::{Page, measure, short_unit};
-use crate::export::plot::axis::{Frame, Reach};
+use crate::export::plot::axis::{AxisRange, Frame};
 use crate::export::plot::canvas::{Anchor, Canvas, width_of};
 use crate::export::plot::style::{BLUE, GREY, GRID, Ink, NAME, NOTE, PALE, SMALL, THICK, THIN, WHITE, WORD};
 use crate::export::plot::{interval_rows, panel};
@@ -9,18 +9,18 @@ use crate::export::survey::{Front, Survey};
 use crate::tables::Standing;
 use folkmoot_base::stats::Summary;
 
-const HEIGHT: f64 = 400.0;
+const PLOT_HEIGHT: f64 = 400.0;
 /// Settings on the front that get their name beside them.
-const NAMED: usize = 14;
+const MAX_LABELS: usize = 14;
 
-const NOTES: &str = "Blue: no other setting is better in one and as good in the other. Hollow: another is by its means, but the 95 % interval \
+const CAPTION: &str = "Blue: no other setting is better in one and as good in the other. Hollow: another is by its means, but the 95 % interval \
     of the difference over the same dice reaches 0. Grey: another is, for sure. Crosses are 95 % intervals of the means, cut off at the frame and left out where they are wider; \
     differences over the same dice are known better than crosses suggest. The corner that the arrow points to is best.";
 
 /// Its page; `None` where no two metrics were asked for or no setting has both.
 pub fn page(survey: &Survey) -> Option<Page<'_>> {
     let front = survey.front.as_ref().filter(|_| survey.settings.len() > 1)?;
-    let dots = dots(survey, front);
+    let dots = markers(survey, front);
     if dots.len() < 2 {
         return None;
     }
@@ -33,15 +33,15 @@ pub fn page(survey: &Survey) -> Option<Page<'_>> {
         n => format!("{n} of {} settings are the best trade-offs of {x} and {y}", dots.len()),
     };
     let subject = if unsure > 0 { format!("{what}; of {unsure} more it is not sure") } else { what };
-    let notes = format!("{} {NOTES}", survey.means());
-    Some(Page::titled(&subject, Vec::new(), (notes, vec![HEIGHT + panel::AXIS + 20.0]), move |canvas, rows| {
+    let notes = format!("{} {CAPTION}", survey.means());
+    Some(Page::titled(&subject, Vec::new(), (notes, vec![PLOT_HEIGHT + panel::AXIS + 20.0]), move |canvas, rows| {
         let frame = Frame {
-            left: rows[0].left + panel::NUMBERS + 8.0,
+            left: rows[0].left + panel::Y_TICK_WIDTH + 8.0,
             top: rows[0].top + 20.0,
             bottom: rows[0].bottom - panel::AXIS,
             ..rows[0]
         };
-        plane(canvas, frame, survey, (front, &dots));
+        draw_scatter(canvas, frame, survey, (front, &dots));
     }))
 }
 
@@ -51,7 +51,7 @@ struct Marker {
     of: [Summary; 2],
 }
 
-fn dots(survey: &Survey, front: &Front) -> Vec<Marker> {
+fn markers(survey: &Survey, front: &Front) -> Vec<Marker> {
     let of = |setting: usize| {
         let [x, y] = front.metrics.map(|metric| survey.metrics[metric].sights[setting].summary);
         Some(Marker { setting, place: front.places[setting], of: [x?, y?] })
@@ -59,16 +59,16 @@ fn dots(survey: &Survey, front: &Front) -> Vec<Marker> {
     (0..survey.settings.len()).filter_map(of).collect()
 }
 
-fn plane(canvas: &mut Canvas, frame: Frame, survey: &Survey, (front, dots): (&Front, &[Marker])) {
+fn draw_scatter(canvas: &mut Canvas, frame: Frame, survey: &Survey, (front, dots): (&Front, &[Marker])) {
     let factors = front.metrics.map(|metric| measure(survey.metrics[metric].measure.unit).0.factor);
-    let reach = |which: usize| wide_enough(dots.iter().map(|dot| dot.of[which]).collect(), factors[which]);
+    let reach = |which: usize| axis_range(dots.iter().map(|dot| dot.of[which]).collect(), factors[which]);
     let [along, up] = [reach(0), reach(1)];
-    ground(canvas, frame, survey, (front, [along, up]));
+    draw_axes(canvas, frame, survey, (front, [along, up]));
     let at = |x: f64, y: f64| (along.at(factors[0] * x, frame.left, frame.right), up.at(factors[1] * y, frame.bottom, frame.top));
     for place in [Standing::Dominated, Standing::Unsure, Standing::Front] {
         for dot in dots.iter().filter(|dot| dot.place == place) {
             let ink = if place == Standing::Dominated { PALE } else { BLUE };
-            cross(canvas, frame, (dot, ink), &at);
+            draw_error_bars(canvas, frame, (dot, ink), &at);
             let spot = at(dot.of[0].mean, dot.of[1].mean);
             canvas.dot(spot, 4.2, ink);
             if place == Standing::Unsure {
@@ -79,22 +79,22 @@ fn plane(canvas: &mut Canvas, frame: Frame, survey: &Survey, (front, dots): (&Fr
     let named = dots.iter().filter(|dot| dot.place != Standing::Dominated);
     let named: Vec<(&Marker, (f64, f64))> = named.map(|dot| (dot, at(dot.of[0].mean, dot.of[1].mean))).collect();
     let beaten = dots.iter().filter(|dot| dot.place == Standing::Dominated).map(|dot| at(dot.of[0].mean, dot.of[1].mean));
-    let taken = beaten.map(|at| Frame::around(at, 5.0)).chain([corner_of(frame, front.more)]).collect();
-    names(canvas, (frame, taken), survey, &named);
-    arrow(canvas, frame, front.more);
+    let taken = beaten.map(|at| Frame::around(at, 5.0)).chain([best_corner(frame, front.more)]).collect();
+    draw_labels(canvas, (frame, taken), survey, &named);
+    draw_better_arrow(canvas, frame, front.more);
 }
 
 /// The stretch of the means with room around; never shorter than the typical interval, or what the runs cannot tell would fill
 /// the paper.
-fn wide_enough(of: Vec<Summary>, factor: f64) -> Reach {
-    let reach = Reach::of(of.iter().map(|summary| factor * summary.mean), 0.14);
+fn axis_range(of: Vec<Summary>, factor: f64) -> AxisRange {
+    let reach = AxisRange::covering(of.iter().map(|summary| factor * summary.mean), 0.14);
     let mut lengths: Vec<f64> = of.iter().map(interval_rows::ends).map(|(low, high)| factor * (high - low)).collect();
     lengths.sort_by(f64::total_cmp);
     let lacking = lengths.get(lengths.len() / 2).map_or(0.0, |typical| 1.4 * typical - (reach.high - reach.low)).max(0.0);
-    Reach { low: reach.low - lacking / 2.0, high: reach.high + lacking / 2.0 }
+    AxisRange { low: reach.low - lacking / 2.0, high: reach.high + lacking / 2.0 }
 }
 
-fn ground(canvas: &mut Canvas, frame: Frame, survey: &Survey, (front, [along, up]): (&Front, [Reach; 2])) {
+fn draw_axes(canvas: &mut Canvas, frame: Frame, survey: &Survey, (front, [along, up]): (&Front, [AxisRange; 2])) {
     let units = front.metrics.map(|metric| short_unit(survey.metrics[metric].measure.unit));
     for (value, text) in up.ticks(6) {
         let y = up.at(value, frame.bottom, frame.top);
@@ -113,25 +113,25 @@ fn ground(canvas: &mut Canvas, frame: Frame, survey: &Survey, (front, [along, up
 }
 
 /// The intervals of both means; one that is wider than the frame tells nothing and is left out.
-fn cross(canvas: &mut Canvas, frame: Frame, (dot, ink): (&Marker, Ink), at: &impl Fn(f64, f64) -> (f64, f64)) {
+fn draw_error_bars(canvas: &mut Canvas, frame: Frame, (dot, ink): (&Marker, Ink), at: &impl Fn(f64, f64) -> (f64, f64)) {
     let [x, y] = dot.of;
     let ((left, right), (low, high)) = (interval_rows::ends(&x), interval_rows::ends(&y));
-    let faint = ink.faint(0.55);
+    let with_opacity = ink.with_opacity(0.55);
     let (from, to) = (at(left, y.mean), at(right, y.mean));
     if from.0 > frame.left || to.0 < frame.right {
-        canvas.line(&[from, to], THIN, faint);
+        canvas.line(&[from, to], THIN, with_opacity);
     }
     let (from, to) = (at(x.mean, low), at(x.mean, high));
     if from.1 < frame.bottom || to.1 > frame.top {
-        canvas.line(&[from, to], THIN, faint);
+        canvas.line(&[from, to], THIN, with_opacity);
     }
 }
 
 /// Names beside the dots, where they hide no dot and no other name.
-fn names(canvas: &mut Canvas, (frame, mut taken): (Frame, Vec<Frame>), survey: &Survey, dots: &[(&Marker, (f64, f64))]) {
+fn draw_labels(canvas: &mut Canvas, (frame, mut taken): (Frame, Vec<Frame>), survey: &Survey, dots: &[(&Marker, (f64, f64))]) {
     taken.extend(dots.iter().map(|(_, at)| Frame::around(*at, 6.0)));
     let near = |a: (f64, f64), b: (f64, f64)| (a.0 - b.0).abs() < 4.0 && (a.1 - b.1).abs() < 4.0;
-    for (idx, (dot, (x, y))) in dots.iter().enumerate().take(NAMED) {
+    for (idx, (dot, (x, y))) in dots.iter().enumerate().take(MAX_LABELS) {
         // Dots that lie on each other share a name.
         if dots[..idx].iter().any(|(_, at)| near(*at, (*x, *y))) {
             continue;
@@ -161,19 +161,19 @@ fn names(canvas: &mut Canvas, (frame, mut taken): (Frame, Vec<Frame>), survey: &
             let room = room(place);
             let inside =
                 room.left >= frame.left && room.right <= frame.right && room.top >= frame.top && room.bottom <= frame.bottom;
-            inside && taken.iter().all(|other| mine(other) || !room.meets(other))
+            inside && taken.iter().all(|other| mine(other) || !room.overlaps(other))
         };
         if let Some(place) = places.iter().find(free) {
             let ground = room(place);
             taken.push(ground);
-            canvas.fill_box((ground.left - 1.0, ground.top), (ground.right + 1.0, ground.bottom), WHITE.faint(0.8));
+            canvas.fill_box((ground.left - 1.0, ground.top), (ground.right + 1.0, ground.bottom), WHITE.with_opacity(0.8));
             canvas.text(&text, (place.0, place.1), place.2, WORD);
         }
     }
 }
 
 /// What the arrow and its word take.
-fn corner_of(frame: Frame, more: [bool; 2]) -> Frame {
+fn best_corner(frame: Frame, more: [bool; 2]) -> Frame {
     let (wide, tall) = (62.0, 44.0);
     let left = if more[0] { frame.right - wide } else { frame.left };
     let top = if more[1] { frame.top } else { frame.bottom - tall };
@@ -181,7 +181,7 @@ fn corner_of(frame: Frame, more: [bool; 2]) -> Frame {
 }
 
 /// An arrow in the corner that is best.
-fn arrow(canvas: &mut Canvas, frame: Frame, more: [bool; 2]) {
+fn draw_better_arrow(canvas: &mut Canvas, frame: Frame, more: [bool; 2]) {
     let corner = (
         if more[0] { frame.right - 10.0 } else { frame.left + 10.0 },
         if more[1] { frame.top + 10.0 } else { frame.bottom - 10.0 },

@@ -1,7 +1,7 @@
 //! Plots metrics over time, with a small ribbon per setting.
 
 use super::{Page, better, heading, measure, signs, title};
-use crate::export::plot::legend::What;
+use crate::export::plot::legend::LegendSymbol;
 use crate::export::plot::panel;
 use crate::export::plot::small_multiples::{self, Multiple};
 use crate::export::survey::{Response, Survey};
@@ -12,16 +12,17 @@ pub fn page(survey: &Survey) -> Option<Page<'_>> {
     let has_course = |seen: &&Response| seen.courses.iter().flatten().any(|date| date.mean.is_some());
     let metrics: Vec<&Response> = survey.drawn().iter().filter(has_course).collect();
     let n = survey.settings.len();
-    if metrics.is_empty() || n > small_multiples::MOST {
+    if metrics.is_empty() || n > small_multiples::MAX_PANELS {
         return None;
     }
-    let signs = signs(survey, [What::Mean, What::Half, What::Most]);
+    let signs = signs(survey, [LegendSymbol::Mean, LegendSymbol::Half, LegendSymbol::Most]);
     let notes = "A panel per setting, of all that happened up to each day; where a metric looks back a month or a quarter, of that. Days \
                  on which fewer than one run in ten has a value are left out.";
     let rows = vec![panel::row(small_multiples::height(n)); metrics.len()];
     Some(Page::titled(&title::title(survey), signs, (notes.to_owned(), rows), move |canvas, rows| {
         for (seen, row) in metrics.iter().zip(rows) {
-            let room = panel::headed(canvas, *row, &heading(seen), &format!("{}; panels: {}", better(seen), survey.names()));
+            let room =
+                panel::draw_heading(canvas, *row, &heading(seen), &format!("{}; panels: {}", better(seen), survey.names()));
             let factor = measure(seen.measure.unit).0.factor;
             let courses: Vec<Vec<Date>> =
                 seen.courses.iter().map(|dates| dates.iter().map(|date| date.times(factor)).collect()).collect();

@@ -8,13 +8,13 @@ use folkmoot_model::metrics::Better;
 pub fn title(survey: &Survey) -> String {
     let tells = |seen: &&Response| seen.best().is_some() && seen.n_best() < survey.settings.len();
     let metrics = survey.drawn();
-    metrics.iter().find(tells).or(metrics.first()).map_or_else(String::new, |seen| best(survey, seen))
+    metrics.iter().find(tells).or(metrics.first()).map_or_else(String::new, |seen| best_setting_title(survey, seen))
 }
 
 /// What the settings do to a metric.
-fn best(survey: &Survey, seen: &Response) -> String {
+fn best_setting_title(survey: &Survey, seen: &Response) -> String {
     let (name, n) = (seen.measure.shown(), survey.settings.len());
-    let Some(best) = seen.best().filter(|_| n > 1) else { return spread(survey, seen) };
+    let Some(best) = seen.best().filter(|_| n > 1) else { return range_title(survey, seen) };
     let end = if seen.measure.better == Better::Up { "highest" } else { "lowest" };
     let words = survey.words(best);
     match seen.n_best() {
@@ -32,7 +32,7 @@ fn best(survey: &Survey, seen: &Response) -> String {
 }
 
 /// From where to where a metric goes.
-fn spread(survey: &Survey, seen: &Response) -> String {
+fn range_title(survey: &Survey, seen: &Response) -> String {
     let name = seen.measure.shown();
     let means = seen.sights.iter().filter_map(|sight| Some(sight.summary?.mean));
     let (measure, _) = measure(seen.measure.unit);

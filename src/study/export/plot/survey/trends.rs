@@ -1,25 +1,25 @@
 //! Ribbon plots along numeric levers: one at full width, or small multiples for a second lever or every axis.
 
 use super::{Page, better, heading, signs, title};
-use crate::export::plot::axis::{Frame, Reach};
+use crate::export::plot::axis::{AxisRange, Frame};
 use crate::export::plot::canvas::Canvas;
-use crate::export::plot::legend::What;
+use crate::export::plot::legend::LegendSymbol;
 use crate::export::plot::trend::{self, Curve, CurveStyle};
 use crate::export::plot::{panel, small_multiples};
 use crate::export::survey::{Lever, Response, SAMPLED, Survey, Trend, distinct};
 use folkmoot_base::stats::Summary;
 
 /// Height of a small panel, and of a large one.
-const SMALL: f64 = 104.0;
-const LARGE: f64 = 120.0;
+const FACET_HEIGHT: f64 = 104.0;
+const RIBBON_HEIGHT: f64 = 120.0;
 /// Space above and below a small panel, and between two.
-const ABOVE: f64 = 18.0;
-const BELOW: f64 = 34.0;
-const BETWEEN: f64 = 18.0;
-const SIGNS: [What; 3] = [What::Mean, What::Band, What::Most];
+const TITLE_HEIGHT: f64 = 18.0;
+const ROW_GAP: f64 = 34.0;
+const COLUMN_GAP: f64 = 18.0;
+const LEGEND_ENTRIES: [LegendSymbol; 3] = [LegendSymbol::Mean, LegendSymbol::Band, LegendSymbol::Most];
 
 /// Values from which on a lever needs no panel of its own for each.
-const MOST_PANELS: usize = 9;
+const MAX_PANELS: usize = 9;
 
 /// Every metric along the only lever; `None` unless it has three numbers or more.
 pub fn ribbon(survey: &Survey) -> Option<Page<'_>> {
@@ -29,29 +29,29 @@ pub fn ribbon(survey: &Survey) -> Option<Page<'_>> {
         return None;
     }
     let notes = format!("{} Filled dots cannot be told from the best, hollow ones can.", survey.means());
-    let rows = vec![panel::row(LARGE); metrics.len()];
-    Some(Page::titled(&title::title(survey), signs(survey, SIGNS), (notes, rows), move |canvas, rows| {
+    let rows = vec![panel::row(RIBBON_HEIGHT); metrics.len()];
+    Some(Page::titled(&title::title(survey), signs(survey, LEGEND_ENTRIES), (notes, rows), move |canvas, rows| {
         for (seen, row) in metrics.iter().zip(rows) {
-            let room = panel::headed(canvas, *row, &heading(seen), better(seen));
-            let course = along(seen, (lever, numbers), |_| true);
-            let look = CurveStyle { unit: seen.measure.unit, name: &named(lever), small: false, numbered: true };
+            let room = panel::draw_heading(canvas, *row, &heading(seen), better(seen));
+            let course = response_curve(seen, (lever, numbers), |_| true);
+            let look = CurveStyle { unit: seen.measure.unit, name: &axis_title(lever), small: false, numbered: true };
             let ends = [course.xs(0.03), course.ends()];
-            trend::draw(canvas, Frame { left: room.left + panel::NUMBERS, ..room }, &course, &look, ends);
+            trend::draw(canvas, Frame { left: room.left + panel::Y_TICK_WIDTH, ..room }, &course, &look, ends);
         }
     }))
 }
 
 /// A lever with its unit.
-fn named(lever: &Lever) -> String {
-    format!("{}{}{}", lever.name, behind(&lever.suffix), if lever.by_ratio { " (log scale)" } else { "" })
+fn axis_title(lever: &Lever) -> String {
+    format!("{}{}{}", lever.name, unit_suffix(&lever.suffix), if lever.by_ratio { " (log scale)" } else { "" })
 }
 
-fn behind(suffix: &str) -> String {
+fn unit_suffix(suffix: &str) -> String {
     if suffix.is_empty() { String::new() } else { format!(",{suffix}") }
 }
 
 /// A metric along the numbers of a lever, at the settings that are wanted.
-fn along(seen: &Response, (lever, numbers): (&Lever, &[f64]), wanted: impl Fn(usize) -> bool) -> Curve {
+fn response_curve(seen: &Response, (lever, numbers): (&Lever, &[f64]), wanted: impl Fn(usize) -> bool) -> Curve {
     let directed = seen.measure.better.more().is_some();
     let dot = |setting: usize| {
         let sight = seen.sights[setting];
@@ -73,12 +73,12 @@ struct Facet {
 /// Small panels: one for each value of a second lever, or for each axis of a sampled design; `None` where neither fits.
 pub fn small_panels(survey: &Survey) -> Option<Page<'_>> {
     let metrics = survey.drawn();
-    let rows: Vec<Vec<Facet>> = metrics.iter().filter_map(|seen| parts(survey, seen)).collect();
+    let rows: Vec<Vec<Facet>> = metrics.iter().filter_map(|seen| facets(survey, seen)).collect();
     if rows.is_empty() || rows.len() != metrics.len() {
         return None;
     }
     let sampled = metrics.iter().any(|seen| !seen.trends.is_empty());
-    let subject = if sampled { strongest(&metrics[0], &rows[0]) } else { title::title(survey) };
+    let subject = if sampled { strongest_axis_title(&metrics[0], &rows[0]) } else { title::title(survey) };
     let notes = if sampled {
         "A panel per axis, with the share of the variance between points that it explains by itself (less what noise would), the \
          largest first. At each place: the points near there, whatever their other values; the line is their mean with its 95 % \
@@ -87,37 +87,39 @@ pub fn small_panels(survey: &Survey) -> Option<Page<'_>> {
     } else {
         format!("{} Filled dots cannot be told from the best of all panels, hollow ones can.", survey.means())
     };
-    let tall = |parts: &Vec<Facet>| panel::HEAD + parts.len().div_ceil(beside(parts.len())) as f64 * (ABOVE + SMALL + BELOW);
+    let tall = |parts: &Vec<Facet>| {
+        panel::HEAD + parts.len().div_ceil(n_columns(parts.len())) as f64 * (TITLE_HEIGHT + FACET_HEIGHT + ROW_GAP)
+    };
     let heights = rows.iter().map(tall).collect();
-    let axes = if sampled { String::new() } else { axes(survey, &rows[0]) };
-    let signs = if sampled { Vec::new() } else { signs(survey, SIGNS) };
+    let axes = if sampled { String::new() } else { axes_note(survey, &rows[0]) };
+    let signs = if sampled { Vec::new() } else { signs(survey, LEGEND_ENTRIES) };
     Some(Page::titled(&subject, signs, (notes, heights), move |canvas, frames| {
         for ((seen, parts), frame) in metrics.iter().zip(&rows).zip(frames) {
             let frame = Frame { bottom: frame.bottom + panel::AXIS, ..*frame };
-            let room = panel::headed(canvas, frame, &heading(seen), &format!("{}{axes}", better(seen)));
-            small(canvas, room, seen, parts);
+            let room = panel::draw_heading(canvas, frame, &heading(seen), &format!("{}{axes}", better(seen)));
+            draw_facets(canvas, room, seen, parts);
         }
     }))
 }
 
 /// What panels stand for, and what they go along.
-fn axes(survey: &Survey, parts: &[Facet]) -> String {
+fn axes_note(survey: &Survey, parts: &[Facet]) -> String {
     let along = parts.first().map_or("", |part| part.name.as_str());
     let panels = survey.levers.iter().find(|lever| !along.starts_with(&lever.name)).map_or("", |lever| lever.name.as_str());
     format!("; panels: {panels}; along: {along}")
 }
 
-fn parts(survey: &Survey, seen: &Response) -> Option<Vec<Facet>> {
+fn facets(survey: &Survey, seen: &Response) -> Option<Vec<Facet>> {
     if !seen.trends.is_empty() {
         let mut trends: Vec<&Trend> = seen.trends.iter().collect();
-        trends.sort_by(|a, b| explained(&b.bins).total_cmp(&explained(&a.bins)));
-        let share = |trend: &Trend| match 100.0 * explained(&trend.bins) {
+        trends.sort_by(|a, b| explained_variance(&b.bins).total_cmp(&explained_variance(&a.bins)));
+        let share = |trend: &Trend| match 100.0 * explained_variance(&trend.bins) {
             share if share < 0.5 => "nothing".to_owned(),
             share => format!("{share:.0} %"),
         };
         let part = |trend: &&Trend| Facet {
-            label: format!("{}{}: {}", trend.axis, behind(trend.suffix), share(trend)),
-            name: format!("{}{}", trend.axis, behind(trend.suffix)),
+            label: format!("{}{}: {}", trend.axis, unit_suffix(trend.suffix), share(trend)),
+            name: format!("{}{}", trend.axis, unit_suffix(trend.suffix)),
             course: Curve {
                 dots: trend.bins.iter().map(|(at, summary)| (*at, *summary, true)).collect(),
                 classes: trend.classes.clone(),
@@ -138,19 +140,19 @@ fn parts(survey: &Survey, seen: &Response) -> Option<Vec<Facet>> {
             values.push(&cells[panels]);
         }
     }
-    if values.len() > MOST_PANELS {
+    if values.len() > MAX_PANELS {
         return None;
     }
     let part = |value: &&str| Facet {
         label: (*value).to_owned(),
-        name: named(x),
-        course: along(seen, (x, numbers), |setting| survey.settings[setting][panels] == *value),
+        name: axis_title(x),
+        course: response_curve(seen, (x, numbers), |setting| survey.settings[setting][panels] == *value),
     };
     Some(values.iter().map(part).collect())
 }
 
 /// The share of the variance between points that an axis explains by itself, 0 to 1, less what noise would explain: omega squared.
-fn explained(bins: &[(f64, Summary)]) -> f64 {
+fn explained_variance(bins: &[(f64, Summary)]) -> f64 {
     let runs = |summary: &Summary| summary.n as f64;
     let n: f64 = bins.iter().map(|(_, summary)| runs(summary)).sum();
     let mean = bins.iter().map(|(_, summary)| runs(summary) * summary.mean).sum::<f64>() / n.max(1.0);
@@ -165,7 +167,7 @@ fn explained(bins: &[(f64, Summary)]) -> f64 {
 }
 
 /// The title of a sampled design.
-fn strongest(seen: &Response, parts: &[Facet]) -> String {
+fn strongest_axis_title(seen: &Response, parts: &[Facet]) -> String {
     let name = seen.measure.shown();
     match parts.first().map(|part| part.label.rsplit_once(": ")) {
         Some(Some((axis, share))) if share != "nothing" => {
@@ -176,20 +178,20 @@ fn strongest(seen: &Response, parts: &[Facet]) -> String {
 }
 
 /// Small panels beside each other.
-fn beside(n: usize) -> usize {
+fn n_columns(n: usize) -> usize {
     small_multiples::columns(n, 3).max(2)
 }
 
-fn small(canvas: &mut Canvas, room: Frame, seen: &Response, parts: &[Facet]) {
-    let ends = parts.iter().map(|part| part.course.ends()).flat_map(|Reach { low, high }| [low, high]);
-    let up = Reach::of(ends, 0.0);
-    let columns = beside(parts.len());
-    let wide = (room.right - room.left - panel::NUMBERS + BETWEEN) / columns as f64 - BETWEEN;
+fn draw_facets(canvas: &mut Canvas, room: Frame, seen: &Response, parts: &[Facet]) {
+    let ends = parts.iter().map(|part| part.course.ends()).flat_map(|AxisRange { low, high }| [low, high]);
+    let up = AxisRange::covering(ends, 0.0);
+    let columns = n_columns(parts.len());
+    let wide = (room.right - room.left - panel::Y_TICK_WIDTH + COLUMN_GAP) / columns as f64 - COLUMN_GAP;
     for (idx, part) in parts.iter().enumerate() {
-        let left = room.left + panel::NUMBERS + (idx % columns) as f64 * (wide + BETWEEN);
-        let top = room.top + (idx / columns) as f64 * (ABOVE + SMALL + BELOW) + ABOVE;
-        let frame = Frame { left, top, right: left + wide, bottom: top + SMALL };
-        trend::label(canvas, (left, top - ABOVE + 2.0), &part.label, wide);
+        let left = room.left + panel::Y_TICK_WIDTH + (idx % columns) as f64 * (wide + COLUMN_GAP);
+        let top = room.top + (idx / columns) as f64 * (TITLE_HEIGHT + FACET_HEIGHT + ROW_GAP) + TITLE_HEIGHT;
+        let frame = Frame { left, top, right: left + wide, bottom: top + FACET_HEIGHT };
+        trend::label(canvas, (left, top - TITLE_HEIGHT + 2.0), &part.label, wide);
         let look = CurveStyle { unit: seen.measure.unit, name: &part.name, small: true, numbered: idx % columns == 0 };
         trend::draw(canvas, frame, &part.course, &look, [part.course.xs(0.04), up]);
     }
