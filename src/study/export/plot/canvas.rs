@@ -101,7 +101,7 @@ impl Canvas<'_> {
     /// A line through points.
     pub fn line(&mut self, points: &[(f64, f64)], width: f64, ink: Ink) {
         let stroke_width = (width * UNITS_PER_POINT) as u32;
-        let points: Vec<(i32, i32)> = points.iter().map(|&point| to_backend_coordinates(point)).collect();
+        let points: Vec<(i32, i32)> = points.iter().map(|&point| to_svg_units(point)).collect();
         let style = ShapeStyle { color: colour(ink), filled: false, stroke_width };
         self.record_error(self.area.draw(&PathElement::new(points, style)));
     }
@@ -118,15 +118,13 @@ impl Canvas<'_> {
 
     /// The inside of an outline.
     pub fn fill(&mut self, outline: &[(f64, f64)], ink: Ink) {
-        let points: Vec<(i32, i32)> = outline.iter().map(|&point| to_backend_coordinates(point)).collect();
+        let points: Vec<(i32, i32)> = outline.iter().map(|&point| to_svg_units(point)).collect();
         self.record_error(self.area.draw(&Polygon::new(points, fill_style(ink))));
     }
 
     /// A filled rectangle.
     pub fn fill_box(&mut self, corner: (f64, f64), opposite: (f64, f64), ink: Ink) {
-        self.record_error(
-            self.area.draw(&Rectangle::new([to_backend_coordinates(corner), to_backend_coordinates(opposite)], fill_style(ink))),
-        );
+        self.record_error(self.area.draw(&Rectangle::new([to_svg_units(corner), to_svg_units(opposite)], fill_style(ink))));
     }
 
     /// The edge of a rectangle.
@@ -136,11 +134,7 @@ impl Canvas<'_> {
 
     /// A filled disc.
     pub fn dot(&mut self, centre: (f64, f64), radius: f64, ink: Ink) {
-        self.record_error(self.area.draw(&Circle::new(
-            to_backend_coordinates(centre),
-            (radius * UNITS_PER_POINT) as i32,
-            fill_style(ink),
-        )));
+        self.record_error(self.area.draw(&Circle::new(to_svg_units(centre), (radius * UNITS_PER_POINT) as i32, fill_style(ink))));
     }
 
     /// One line of text; `at` is the side of its top.
@@ -153,7 +147,7 @@ impl Canvas<'_> {
         let style = text_style(look).pos(Pos::new(h, VPos::Top));
         // XML refuses a control character, and the whole picture with it.
         let text = shortened(&visible(text), MAX_TEXT_CHARS).into_owned();
-        self.record_error(self.area.draw(&Text::new(text, to_backend_coordinates(at), style)));
+        self.record_error(self.area.draw(&Text::new(text, to_svg_units(at), style)));
     }
 
     /// Lines of text from the left margin on, the first of them at `top`.
@@ -225,7 +219,7 @@ fn text_style(look: Font) -> TextStyle<'static> {
     TextStyle { color: colour(look.ink).to_backend_color(), ..TextStyle::from(font) }
 }
 
-fn to_backend_coordinates(point: (f64, f64)) -> (i32, i32) {
+fn to_svg_units(point: (f64, f64)) -> (i32, i32) {
     ((point.0 * UNITS_PER_POINT).round() as i32, (point.1 * UNITS_PER_POINT).round() as i32)
 }
 

@@ -9,7 +9,7 @@
 
 use super::axis::Frame;
 use super::legend::{self, LegendEntry, LegendSymbol};
-use super::panel::{self, Y_TICK_WIDTH, draw_heading};
+use super::panel::{self, Y_MARGIN, add_heading};
 use super::scenario_page::Page;
 use super::titles;
 use super::{Story, delays, error_rates, ribbon};
@@ -36,13 +36,13 @@ pub fn page<'s>(story: &'s Story) -> Page<'s> {
         ),
         rows: PANEL_HEIGHTS.map(panel::row).to_vec(),
         draw: Box::new(move |canvas, rows| {
-            let room = draw_heading(canvas, rows[0], "How long do decisions take?", "each run has one value; bars count runs");
+            let room = add_heading(canvas, rows[0], "How long do decisions take?", "each run has one value; bars count runs");
             delays::draw(canvas, room, story);
             let note = "good proposals that were blocked, share of those submitted";
-            let room = draw_heading(canvas, rows[1], "What goes wrong?", note);
-            error_rates::draw(canvas, Frame { left: room.left + Y_TICK_WIDTH, ..room }, story);
-            let room = draw_heading(canvas, rows[2], "How much is waiting?", "proposals open");
-            let frame = Frame { left: room.left + Y_TICK_WIDTH, ..room };
+            let room = add_heading(canvas, rows[1], "What goes wrong?", note);
+            error_rates::draw(canvas, Frame { left: room.left + Y_MARGIN, ..room }, story);
+            let room = add_heading(canvas, rows[2], "How much is waiting?", "proposals open");
+            let frame = Frame { left: room.left + Y_MARGIN, ..room };
             // No median: where few things wait it jumps between whole numbers.
             legend::draw_right_aligned(
                 canvas,

@@ -39,7 +39,7 @@ pub fn draw(canvas: &mut Canvas, frame: Frame, story: &Story) {
         |harm: f64, good: f64| (across.at(100.0 * harm, frame.left, frame.right), up.at(100.0 * good, frame.bottom, frame.top));
     let cover = if pairs.len() > 300 { 0.22 } else { 0.4 };
     for &(harm, good) in pairs.iter().take(DOTS) {
-        canvas.dot(at(harm, good), 2.6, BLUE.with_opacity(cover));
+        canvas.dot(at(harm, good), 2.6, BLUE.faded(cover));
     }
     draw_mean_cross(canvas, harm, good, at);
     let lines = [
@@ -73,7 +73,7 @@ fn draw_corner_label(canvas: &mut Canvas, frame: Frame, lines: &[String], dots: 
         dots.iter().filter(|dot| (left..left + width).contains(&dot.0) && (top..top + height).contains(&dot.1)).count()
     };
     let Some((left, top)) = corners.min_by_key(hidden) else { return };
-    canvas.fill_box((left, top), (left + width, top + height), WHITE.with_opacity(0.85));
+    canvas.fill_box((left, top), (left + width, top + height), WHITE.faded(0.85));
     for (idx, line) in lines.iter().enumerate() {
         canvas.text(line, (left + 6.0, top + 3.0 + 16.0 * idx as f64), Anchor::Left, VALUE);
     }

@@ -82,7 +82,7 @@ fn draw_span(canvas: &mut Canvas, span: &Span, y: f64, x: impl Fn(f64) -> f64) {
     let [ink, band] = span.inks;
     let half = 5.0;
     for (low, high, cover) in [(summary.q05, summary.q95, BAND_OPACITIES[0]), (summary.q25, summary.q75, BAND_OPACITIES[1])] {
-        canvas.fill_box((x(low), y - half), (x(high), y + half), band.with_opacity(cover));
+        canvas.fill_box((x(low), y - half), (x(high), y + half), band.faded(cover));
     }
     mean(canvas, summary, y, ink, x);
 }

@@ -64,9 +64,9 @@ impl LegendEntry {
         let ([line, area], right) = (self.inks, left + SWATCH_WIDTH);
         let mut bar = |high: f64, ink: Ink| canvas.fill_box((left, middle - high), (right, middle + high), ink);
         match self.what {
-            LegendSymbol::Half => bar(5.0, area.with_opacity(0.5)),
-            LegendSymbol::Most => bar(5.0, area.with_opacity(BAND_OPACITIES[0])),
-            LegendSymbol::Band => bar(3.5, line.with_opacity(0.35)),
+            LegendSymbol::Half => bar(5.0, area.faded(0.5)),
+            LegendSymbol::Most => bar(5.0, area.faded(BAND_OPACITIES[0])),
+            LegendSymbol::Band => bar(3.5, line.faded(0.35)),
             LegendSymbol::Mean => canvas.line(&[(left, middle), (right, middle)], THICK, line),
             LegendSymbol::Interval => {
                 canvas.line(&[(left, middle), (right, middle)], THICK, line);

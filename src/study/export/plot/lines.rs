@@ -4,7 +4,7 @@ use super::axis::{Frame, Scale};
 use super::canvas::Canvas;
 use super::labels::{self, Label};
 use super::over_time::{TimeAxes, last_day};
-use super::panel::Y_TICK_WIDTH;
+use super::panel::Y_MARGIN;
 use super::style::{LineStyle, OTHER_GROUPS_STYLE, THICK, THIN};
 use crate::folder::Date;
 
@@ -60,7 +60,7 @@ pub fn draw(canvas: &mut Canvas, room: Frame, lines: &[Line], beside: f64) {
     let Some(last) = last_day(all) else { return };
     let most = lines.iter().flat_map(|line| &line.dates).flat_map(|date| [date.mean, date.quantiles.map(|q| q[3])]);
     let most = most.flatten().fold(0.05, f64::max);
-    let frame = Frame { left: room.left + Y_TICK_WIDTH, right: room.right - beside, ..room };
+    let frame = Frame { left: room.left + Y_MARGIN, right: room.right - beside, ..room };
     let ground = TimeAxes::new(frame, last, Scale::from_zero((100.0 * most).min(100.0), 5));
     ground.draw(canvas, " %");
     let percent = |line: &Line| -> Vec<Date> { line.dates.iter().map(|date| date.times(100.0)).collect() };
@@ -70,7 +70,7 @@ pub fn draw(canvas: &mut Canvas, room: Frame, lines: &[Line], beside: f64) {
     }
     for (line, look) in drawn(Emphasis::Own).filter_map(|line| Some((line, line.look?))) {
         for band in ground.bands(&percent(line), 1, 3) {
-            canvas.fill(&band, look.ink.with_opacity(BAND_OPACITY));
+            canvas.fill(&band, look.ink.faded(BAND_OPACITY));
         }
     }
     for (line, look) in drawn(Emphasis::Own).filter_map(|line| Some((line, line.look?))) {

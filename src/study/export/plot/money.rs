@@ -8,7 +8,7 @@ use super::labels::{self, Label};
 use super::legend::{self, LegendEntry, LegendSymbol};
 use super::number::amount;
 use super::over_time::{TimeAxes, empty_reason, last_day};
-use super::panel::{self, draw_heading};
+use super::panel::{self, add_heading};
 use super::scenario_page::Page;
 use super::style::{BLACK, BLUE, GREEN, LineStyle, ORANGE, RED, SKY, THICK, THIN, WHITE};
 use super::{Story, ribbon, titles};
@@ -64,12 +64,12 @@ pub fn page<'s>(story: &'s Story) -> Page<'s> {
         rows: vec![panel::row(STACK_HEIGHT), panel::row(RUNWAY_HEIGHT)],
         draw: Box::new(move |canvas, rows| {
             let note = "means over runs; the areas add up to what was paid in";
-            let room = draw_heading(canvas, rows[0], "Where is the money?", note);
+            let room = add_heading(canvas, rows[0], "Where is the money?", note);
             let texts = label_texts(&areas, &totals, sign);
             let beside = labels::width(texts.iter().map(String::as_str), MAX_LABEL_WIDTH);
             let frame = Frame { left: room.left + Y_LABEL_WIDTH, right: room.right - beside, ..room };
             draw_stacked_areas(canvas, frame, (&areas, &totals), texts);
-            let room = draw_heading(canvas, rows[1], "How long would it last?", "runway, days");
+            let room = add_heading(canvas, rows[1], "How long would it last?", "runway, days");
             legend::draw_right_aligned(canvas, (room.right, room.top - 25.0), &LEGEND_ENTRIES);
             // Both have the same days at the same places.
             let frame = Frame { top: room.top, bottom: room.bottom, ..frame };

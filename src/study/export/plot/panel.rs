@@ -9,7 +9,7 @@ pub const HEAD: f64 = 41.0;
 /// Space for the axis below.
 pub const AXIS: f64 = 39.0;
 /// Space for numbers left of an axis, unless they need more.
-pub const Y_TICK_WIDTH: f64 = 40.0;
+pub const Y_MARGIN: f64 = 40.0;
 
 /// Height of a row whose panels are drawn `plot` points high.
 pub fn row(plot: f64) -> f64 {
@@ -23,7 +23,7 @@ pub fn parts(row: Frame, n: usize) -> impl Iterator<Item = Frame> {
 }
 
 /// Writes the heading; returns the place between heading and axis, over the whole width.
-pub fn draw_heading(canvas: &mut Canvas, room: Frame, question: &str, note: &str) -> Frame {
+pub fn add_heading(canvas: &mut Canvas, room: Frame, question: &str, note: &str) -> Frame {
     canvas.text(question, (room.left, room.top), Anchor::Left, PANEL);
     canvas.text(note, (room.left, room.top + 19.0), Anchor::Left, NOTE);
     Frame { top: room.top + HEAD, bottom: room.bottom - AXIS, ..room }

@@ -5,7 +5,7 @@ use super::canvas::Canvas;
 use super::group_styles::top_indices;
 use super::interval_rows::{self, Span, ValueAxis};
 use super::number::Notation;
-use super::panel::{self, Y_TICK_WIDTH, draw_heading};
+use super::panel::{self, Y_MARGIN, add_heading};
 use super::scenario_page::Page;
 use super::small_multiples::{self, Multiple};
 use super::style::{BLUE, RED};
@@ -32,18 +32,12 @@ pub fn page<'s>(story: &'s Story) -> Page<'s> {
         rows: [small_multiples::height(multiples.len()), PLOT_HEIGHT, interval_rows::height(n_groups)].map(panel::row).to_vec(),
         draw: Box::new(move |canvas, rows| {
             let note = "mean satisfaction of the members who are still there; 0 is indifferent";
-            let room = draw_heading(canvas, rows[0], "How satisfied is each group?", note);
+            let room = add_heading(canvas, rows[0], "How satisfied is each group?", note);
             small_multiples::draw(canvas, room, &multiples, "nobody is there");
-            let room = draw_heading(canvas, rows[1], "How many leave?", "people and organisations that left so far");
-            ribbon::draw(
-                canvas,
-                Frame { left: room.left + Y_TICK_WIDTH, ..room },
-                &exit_series(story),
-                None,
-                "no reporting date",
-            );
+            let room = add_heading(canvas, rows[1], "How many leave?", "people and organisations that left so far");
+            ribbon::draw(canvas, Frame { left: room.left + Y_MARGIN, ..room }, &exit_series(story), None, "no reporting date");
             let room =
-                draw_heading(canvas, rows[2], "Who leaves?", "members that left during a run; in brackets how many a group has");
+                add_heading(canvas, rows[2], "Who leaves?", "members that left during a run; in brackets how many a group has");
             draw_exits_by_group(canvas, room, story);
         }),
     }

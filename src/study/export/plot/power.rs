@@ -8,7 +8,7 @@ use super::interval_rows::{self, Span, ValueAxis};
 use super::legend::{self, LegendEntry};
 use super::lines::{self, Line};
 use super::number::Notation;
-use super::panel::{self, draw_heading};
+use super::panel::{self, add_heading};
 use super::scenario_page::Page;
 use super::style::{GREY, LineStyle, PALE};
 use super::titles;
@@ -82,7 +82,7 @@ pub fn page<'s>(story: &'s Story) -> Page<'s> {
         draw: Box::new(move |canvas, rows| {
             let beside = drawn.iter().map(|(_, _, lines)| lines::label_width(lines)).fold(0.0, f64::max);
             for (row, (question, note, lines)) in rows.iter().zip(&drawn) {
-                let room = draw_heading(canvas, *row, question, note);
+                let room = add_heading(canvas, *row, question, note);
                 lines::draw(canvas, room, lines, beside);
             }
             draw_decisive_shares(canvas, rows[drawn.len()], story, &looks);
@@ -93,7 +93,7 @@ pub fn page<'s>(story: &'s Story) -> Page<'s> {
 /// What came of it: the decisions that a group turned.
 fn draw_decisive_shares(canvas: &mut Canvas, room: Frame, story: &Story, looks: &[Option<LineStyle>]) {
     let note = "decisions that would have gone another way had all of the group stayed away";
-    let room = draw_heading(canvas, room, "Who did turn decisions?", note);
+    let room = add_heading(canvas, room, "Who did turn decisions?", note);
     let span = |((label, id), look): ((String, String), &Option<LineStyle>)| Span {
         label,
         summary: story.summary(&id).copied(),

@@ -67,7 +67,7 @@ pub fn draw(picture: &Picture, boxes: &[Region]) -> Result<String, Error> {
 
 /// Coverage against density, along the way to a box.
 fn draw_peeling_trajectory(canvas: &mut Canvas, room: Frame, region: &Region, whole: &str) {
-    let frame = Frame { left: room.left + panel::Y_TICK_WIDTH + 14.0, ..room };
+    let frame = Frame { left: room.left + panel::Y_MARGIN + 14.0, ..room };
     let scale = Scale::from_zero(100.0, 5);
     axis::draw_y_axis(canvas, frame, &scale, " %");
     axis::along(canvas, frame, &scale, " %", "coverage: cases that are inside");
@@ -155,7 +155,7 @@ fn draw_scatter(canvas: &mut Canvas, room: Frame, sides: &[Side; 2], spots: &[Sp
     let ((x0, x1), (y0, y1)) = (rulers[0].region(), rulers[1].region());
     let corner = (rulers[0].reach.at(x0, frame.left, frame.right), rulers[1].reach.at(y1, frame.bottom, frame.top));
     let opposite = (rulers[0].reach.at(x1, frame.left, frame.right), rulers[1].reach.at(y0, frame.bottom, frame.top));
-    canvas.fill_box(corner, opposite, RED.with_opacity(0.08));
+    canvas.fill_box(corner, opposite, RED.faded(0.08));
     let every = spots.len().div_ceil(MAX_DOTS).max(1);
     for wanted in [false, true] {
         for (idx, spot) in spots.iter().enumerate().filter(|(idx, spot)| idx % every == 0 && spot.inside == wanted) {
@@ -188,7 +188,7 @@ fn jitter(idx: usize, side: usize) -> f64 {
 
 fn dot_colour(spot: &Spot) -> Ink {
     if !spot.inside {
-        return PALE.with_opacity(0.45);
+        return PALE.faded(0.45);
     }
     let mix = |from: u8, to: u8| (f64::from(from) + spot.share * (f64::from(to) - f64::from(from))).round() as u8;
     Ink(mix(BLUE.0, RED.0), mix(BLUE.1, RED.1), mix(BLUE.2, RED.2), 0.85)

@@ -31,7 +31,7 @@ pub fn scale<'d>(dates: impl Iterator<Item = &'d Date> + Clone, most: Option<f64
 pub fn draw_bands(canvas: &mut Canvas, ground: &TimeAxes, dates: &[Date]) {
     for ((low, high), cover) in [(0, 4), (1, 3)].into_iter().zip(BAND_OPACITIES) {
         for band in ground.bands(dates, low, high) {
-            canvas.fill(&band, BLUE.with_opacity(cover));
+            canvas.fill(&band, BLUE.faded(cover));
         }
     }
     for stretch in ground.stretches(dates.iter().map(|date| (date.day, date.mean))) {

@@ -94,8 +94,8 @@ fn draw_boxes(canvas: &mut Canvas, tiles: &[StageBox], from: f64) {
         let (corner, opposite) = ((CENTRE_X - BOX_HALF_WIDTH, from + tile.top), (CENTRE_X + BOX_HALF_WIDTH, from + tile.bottom));
         let (ink, ground, look) = match idx {
             0 => (GREY, GREY, Font { ink: WHITE, ..STRONG }),
-            _ if idx + 1 == tiles.len() => (GREEN, GREEN.with_opacity(0.16), STRONG),
-            _ => (BLUE, BLUE.with_opacity(0.07), STRONG),
+            _ if idx + 1 == tiles.len() => (GREEN, GREEN.faded(0.16), STRONG),
+            _ => (BLUE, BLUE.faded(0.07), STRONG),
         };
         canvas.fill_box(corner, opposite, ground);
         canvas.outline(corner, opposite, THIN, ink);

@@ -45,12 +45,12 @@ fn track_style(track: usize) -> LineStyle {
 }
 
 fn draw_panel(canvas: &mut Canvas, plane: &Plane, room: Frame) {
-    let room = panel::draw_heading(canvas, room, plane.heading, &plane.note);
+    let room = panel::add_heading(canvas, room, plane.heading, &plane.note);
     let points = || plane.tracks.iter().flat_map(|track| &track.points);
     if points().next().is_none() {
         return panel::draw_placeholder(canvas, room, "no run has a value");
     }
-    let frame = Frame { left: room.left + panel::Y_TICK_WIDTH, right: room.right - 28.0, ..room };
+    let frame = Frame { left: room.left + panel::Y_MARGIN, right: room.right - 28.0, ..room };
     let [across, up] = [0, 1].map(|axis| Scale::from_zero(points().map(|point| point[axis][2]).fold(1.0, f64::max), 5));
     draw_y_axis(canvas, frame, &up, " %");
     along(canvas, frame, &across, plane.across.1, &plane.across.0);

@@ -65,7 +65,7 @@ fn second_panel_height(beside: &Beside, ranking: &Ranking<Influence>) -> f64 {
 }
 
 fn draw_outcome(canvas: &mut Canvas, (ranking, beside): &Block, room: Frame) {
-    let room = panel::draw_heading(canvas, room, &ranking.heading, &ranking.note);
+    let room = panel::add_heading(canvas, room, &ranking.heading, &ranking.note);
     draw_dot_plot(canvas, Frame { bottom: room.top + ranking_height(ranking), ..room }, &ranking.rows, &ranking.what);
     let Some(beside) = beside else { return };
     let room = Frame { top: room.bottom - second_panel_height(beside, ranking), ..room };
@@ -121,11 +121,11 @@ fn draw_estimate(canvas: &mut Canvas, one: &Influence, y: f64, x: &dyn Fn(f64) -
 /// Spread against size: inputs on the lower edge act alone and evenly, those high up bend or depend on others.
 fn draw_spread_scatter(canvas: &mut Canvas, room: Frame, spreads: &[(String, f64, f64)], [across, up]: [&str; 2]) {
     let largest = |of: fn(&(String, f64, f64)) -> f64| spreads.iter().map(of).fold(0.0, f64::max);
-    let frame = Frame { left: room.left + panel::Y_TICK_WIDTH, right: room.right - 8.0, ..room };
+    let frame = Frame { left: room.left + panel::Y_MARGIN, right: room.right - 8.0, ..room };
     let (wide, high) = (Scale::from_zero(largest(|one| one.1), 5), Scale::from_zero(largest(|one| one.2), 5));
     along(canvas, frame, &wide, "", across);
     draw_y_axis(canvas, frame, &high, "");
-    canvas.text(up, (frame.left - panel::Y_TICK_WIDTH, frame.top - 19.0), Anchor::Left, NOTE);
+    canvas.text(up, (frame.left - panel::Y_MARGIN, frame.top - 19.0), Anchor::Left, NOTE);
     // As large as the effect itself: more than that is not one direction any more.
     let end = wide.max.min(high.max);
     let at = |across: f64, up: f64| (wide.at(across, frame.left, frame.right), high.at(up, frame.bottom, frame.top));

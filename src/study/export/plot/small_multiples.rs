@@ -4,7 +4,7 @@ use super::axis::{self, Frame, draw_y_axis};
 use super::canvas::{Anchor, Canvas};
 use super::labels::shortened;
 use super::over_time::{TimeAxes, empty_reason, last_day};
-use super::panel::{self, Y_TICK_WIDTH};
+use super::panel::{self, Y_MARGIN};
 use super::ribbon;
 use super::style::{GREY, NAME, NOTE, SMALL, THIN};
 use crate::folder::Date;
@@ -48,10 +48,10 @@ pub fn draw(canvas: &mut Canvas, room: Frame, all: &[Multiple], why: &str) {
     let Some(last) = last_day(dates.clone()) else { return panel::draw_placeholder(canvas, room, empty_reason(dates, why)) };
     let up = ribbon::scale(shown.iter().flat_map(|one| one.dates), None, 3);
     let columns = columns(shown.len(), MAX_COLUMNS);
-    let wide = (room.right - room.left - Y_TICK_WIDTH + COLUMN_GAP) / columns as f64 - COLUMN_GAP;
+    let wide = (room.right - room.left - Y_MARGIN + COLUMN_GAP) / columns as f64 - COLUMN_GAP;
     let labels: Vec<&str> = shown.iter().map(|one| one.label.as_str()).collect();
     for (idx, (one, label)) in shown.iter().zip(shortened(&labels, wide, NAME)).enumerate() {
-        let left = room.left + Y_TICK_WIDTH + (idx % columns) as f64 * (wide + COLUMN_GAP);
+        let left = room.left + Y_MARGIN + (idx % columns) as f64 * (wide + COLUMN_GAP);
         let top = room.top + (idx / columns) as f64 * (TITLE_HEIGHT + PLOT_HEIGHT + ROW_GAP) + TITLE_HEIGHT;
         let frame = Frame { left, top, right: left + wide, bottom: top + PLOT_HEIGHT };
         canvas.text(&label, (left, top - TITLE_HEIGHT), Anchor::Left, NAME);

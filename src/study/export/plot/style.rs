@@ -12,7 +12,7 @@ pub struct Ink(pub u8, pub u8, pub u8, pub f64);
 
 impl Ink {
     /// The same colour, letting the ground through.
-    pub const fn with_opacity(self, cover: f64) -> Ink {
+    pub const fn faded(self, cover: f64) -> Ink {
         Ink(self.0, self.1, self.2, cover)
     }
 }

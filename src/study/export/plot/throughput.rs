@@ -6,7 +6,7 @@ use super::canvas::Canvas;
 use super::interval_rows::{self, Span, ValueAxis};
 use super::legend;
 use super::number::Notation;
-use super::panel::{self, Y_TICK_WIDTH, draw_heading};
+use super::panel::{self, Y_MARGIN, add_heading};
 use super::ribbon;
 use super::scenario_page::Page;
 use super::style::{BLUE, RED};
@@ -43,7 +43,7 @@ pub fn page<'s>(story: &'s Story) -> Page<'s> {
         rows: over.iter().map(|_| PLOT_HEIGHT).chain([interval_rows::height(n_kinds)]).map(panel::row).collect(),
         draw: Box::new(move |canvas, rows| {
             over.iter().zip(rows).for_each(|(panel, row)| draw_series_panel(canvas, *row, story, *panel));
-            let room = draw_heading(
+            let room = add_heading(
                 canvas,
                 rows[over.len()],
                 "Which decisions take longest?",
@@ -63,6 +63,6 @@ pub fn page<'s>(story: &'s Story) -> Page<'s> {
 }
 
 fn draw_series_panel(canvas: &mut Canvas, room: Frame, story: &Story, (question, note, id, why): (&str, &str, &str, &str)) {
-    let room = draw_heading(canvas, room, question, note);
-    ribbon::draw(canvas, Frame { left: room.left + Y_TICK_WIDTH, ..room }, story.series(id), None, why);
+    let room = add_heading(canvas, room, question, note);
+    ribbon::draw(canvas, Frame { left: room.left + Y_MARGIN, ..room }, story.series(id), None, why);
 }

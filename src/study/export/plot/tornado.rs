@@ -32,7 +32,7 @@ pub fn draw(picture: &Picture, outcomes: &[Ranking<Bar>]) -> Result<String, Erro
 }
 
 fn draw_panel(canvas: &mut Canvas, outcome: &Ranking<Bar>, room: Frame) {
-    let room = panel::draw_heading(canvas, room, &outcome.heading, &outcome.note);
+    let room = panel::add_heading(canvas, room, &outcome.heading, &outcome.note);
     if outcome.rows.is_empty() {
         return panel::draw_placeholder(canvas, room, "none of the numbers moves it in any run");
     }

@@ -156,11 +156,9 @@ fn draw_ribbon(canvas: &mut Canvas, course: &Curve, at: &impl Fn(f64, f64) -> (f
         above.chain(below).collect()
     };
     if course.dots.len() > 1 {
-        canvas.fill(&band(&|s| s.q05, &|s| s.q95), BLUE.with_opacity(BAND_OPACITIES[0]));
-        canvas.fill(
-            &band(&|s| super::interval_rows::ends(s).0, &|s| super::interval_rows::ends(s).1),
-            RED.with_opacity(INTERVAL_OPACITY),
-        );
+        canvas.fill(&band(&|s| s.q05, &|s| s.q95), BLUE.faded(BAND_OPACITIES[0]));
+        canvas
+            .fill(&band(&|s| super::interval_rows::ends(s).0, &|s| super::interval_rows::ends(s).1), RED.faded(INTERVAL_OPACITY));
         let means: Vec<(f64, f64)> = course.dots.iter().map(|(place, summary, _)| at(*place, summary.mean)).collect();
         canvas.line(&means, THICK, RED);
     }
@@ -170,7 +168,7 @@ fn draw_class_bars(canvas: &mut Canvas, course: &Curve, at: &impl Fn(f64, f64) -
     for (place, summary, _) in &course.dots {
         let (x, low) = at(*place, summary.q05);
         let (_, high) = at(*place, summary.q95);
-        canvas.fill_box((x - 6.0, high), (x + 6.0, low), BLUE.with_opacity(BAND_OPACITIES[0]));
+        canvas.fill_box((x - 6.0, high), (x + 6.0, low), BLUE.faded(BAND_OPACITIES[0]));
         let (low, high) = super::interval_rows::ends(summary);
         canvas.line(&[at(*place, low), at(*place, high)], THICK, RED);
     }

@@ -12,7 +12,7 @@
 
 use super::axis::{Frame, Scale, along, draw_y_axis};
 use super::canvas::{Anchor, Canvas, height_of, render_svg, svg_description, width_of, wrap_text};
-use super::panel::Y_TICK_WIDTH;
+use super::panel::Y_MARGIN;
 use super::style::{BLUE, GREY, HEAD, MARGIN, NOTE, PANEL, QUESTION, RED, SMALL, THIN, VALUE, WHITE, WIDTH};
 use crate::error::Error;
 use crate::export::{Dot, Picture};
@@ -44,7 +44,7 @@ pub fn draw(picture: &Picture, dots: &[Dot]) -> Result<String, Error> {
     let caption = wrap_text(&caption(picture, dots, &spots), width, NOTE);
     let head = under_title + height_of(&rule, QUESTION) + 18.0;
     let top = head + 20.0 + LEGEND_HEIGHT;
-    let frame = Frame { left: MARGIN + Y_TICK_WIDTH, top, right: MARGIN + Y_TICK_WIDTH + PLOT_SIZE, bottom: top + PLOT_SIZE };
+    let frame = Frame { left: MARGIN + Y_MARGIN, top, right: MARGIN + Y_MARGIN + PLOT_SIZE, bottom: top + PLOT_SIZE };
     let foot = frame.bottom + AXIS_HEIGHT + 14.0;
     let height = foot + height_of(&caption, NOTE) + MARGIN - 6.0;
     let words = format!("{}. {}", picture.question, svg_description(&caption, picture.command));
@@ -165,7 +165,7 @@ fn draw_labels(canvas: &mut Canvas, frame: Frame, spots: &[Cluster], places: &[[
             .filter(|at| inside(at) && !taken.iter().any(|other| other.overlaps(at)))
             .min_by_key(crosses);
         let Some(at) = free else { continue };
-        canvas.fill_box((at.left, at.top), (at.right, at.bottom), WHITE.with_opacity(0.8));
+        canvas.fill_box((at.left, at.top), (at.right, at.bottom), WHITE.faded(0.8));
         canvas.text(&text, (at.left + 2.0, at.top + SMALL * 0.25), Anchor::Left, VALUE);
         taken.push(at);
     }

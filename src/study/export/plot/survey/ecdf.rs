@@ -45,7 +45,7 @@ pub fn page(survey: &Survey) -> Option<Page<'_>> {
     Some(Page::titled(&subject, Vec::new(), (notes, rows), move |canvas, rows| {
         for (seen, row) in metrics.iter().zip(rows) {
             let note = format!("{}; up: share of {all} at or below", better(seen));
-            let room = panel::draw_heading(canvas, *row, &heading(seen), &note);
+            let room = panel::add_heading(canvas, *row, &heading(seen), &note);
             draw_panel(canvas, room, survey, seen);
         }
     }))
@@ -55,7 +55,7 @@ fn draw_panel(canvas: &mut Canvas, room: Frame, survey: &Survey, seen: &Response
     let names: Vec<String> = (0..survey.settings.len()).map(|setting| survey.label(setting)).collect();
     let widest = names.iter().map(|name| width_of(name, WORD)).fold(0.0, f64::max);
     let beside = if names.len() > 1 { (SWATCH_WIDTH + widest).min(MAX_LEGEND_WIDTH) } else { 0.0 };
-    let frame = Frame { left: room.left + panel::Y_TICK_WIDTH + 6.0, right: room.right - beside, ..room };
+    let frame = Frame { left: room.left + panel::Y_MARGIN + 6.0, right: room.right - beside, ..room };
     let factor = measure(seen.measure.unit).0.factor;
     let reach = AxisRange::covering(seen.runs.iter().flatten().map(|value| factor * value), 0.03);
     let shares = Scale::from_zero(100.0, 4);

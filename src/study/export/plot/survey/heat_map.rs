@@ -62,7 +62,7 @@ fn draw_map(canvas: &mut Canvas, room: Frame, survey: &Survey, (seen, down, alon
         (true, 1) => "; one cell is the best",
         _ => "",
     };
-    let room = panel::draw_heading(canvas, room, &heading(seen), &format!("{}{told}", better(seen)));
+    let room = panel::add_heading(canvas, room, &heading(seen), &format!("{}{told}", better(seen)));
     let sight = |place: usize| {
         let (row, column) = (place / along.len(), place % along.len());
         let at = survey.settings.iter().position(|cells| cells[0] == down[row] && cells[1] == along[column]);
@@ -117,10 +117,10 @@ fn colour_range(summaries: &[Summary]) -> (f64, f64) {
 fn draw_cell(canvas: &mut Canvas, frame: Frame, (sight, framed): (&Sight, bool), measure: Notation, shade: impl Fn(f64) -> f64) {
     let (corner, opposite) = ((frame.left, frame.top), (frame.right, frame.bottom));
     let Some(summary) = sight.summary else {
-        return canvas.fill_box(corner, opposite, GREY.with_opacity(0.08));
+        return canvas.fill_box(corner, opposite, GREY.faded(0.08));
     };
     canvas.fill_box(corner, opposite, WHITE);
-    canvas.fill_box(corner, opposite, BLUE.with_opacity(0.06 + (MAX_OPACITY - 0.06) * shade(summary.mean)));
+    canvas.fill_box(corner, opposite, BLUE.faded(0.06 + (MAX_OPACITY - 0.06) * shade(summary.mean)));
     let number = |value: f64| with_places(measure.factor * value, measure.places);
     let middle = (frame.left + frame.right) / 2.0;
     let fits = |text: &str, look: Font| width_of(text, look) < frame.right - frame.left - 4.0;

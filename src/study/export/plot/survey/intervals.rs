@@ -28,7 +28,7 @@ pub fn page(survey: &Survey) -> Option<Page<'_>> {
     let signs = signs(survey, [LegendSymbol::Interval, LegendSymbol::Half, LegendSymbol::Most]);
     Some(Page::titled(&title::title(survey), signs, (notes, heights), move |canvas, rows| {
         for (seen, row) in metrics.iter().zip(rows) {
-            let room = panel::draw_heading(canvas, *row, &heading(seen), &seen.measure.definition);
+            let room = panel::add_heading(canvas, *row, &heading(seen), &seen.measure.definition);
             let (measure, unit) = measure(seen.measure.unit);
             let across = ValueAxis { measure, unit, what: better(seen), why: "no run has a value" };
             interval_rows::draw(canvas, room, &ranked_spans(survey, seen), &across);

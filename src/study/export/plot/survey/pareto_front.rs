@@ -36,7 +36,7 @@ pub fn page(survey: &Survey) -> Option<Page<'_>> {
     let notes = format!("{} {CAPTION}", survey.means());
     Some(Page::titled(&subject, Vec::new(), (notes, vec![PLOT_HEIGHT + panel::AXIS + 20.0]), move |canvas, rows| {
         let frame = Frame {
-            left: rows[0].left + panel::Y_TICK_WIDTH + 8.0,
+            left: rows[0].left + panel::Y_MARGIN + 8.0,
             top: rows[0].top + 20.0,
             bottom: rows[0].bottom - panel::AXIS,
             ..rows[0]
@@ -116,14 +116,14 @@ fn draw_axes(canvas: &mut Canvas, frame: Frame, survey: &Survey, (front, [along,
 fn draw_error_bars(canvas: &mut Canvas, frame: Frame, (dot, ink): (&Marker, Ink), at: &impl Fn(f64, f64) -> (f64, f64)) {
     let [x, y] = dot.of;
     let ((left, right), (low, high)) = (interval_rows::ends(&x), interval_rows::ends(&y));
-    let with_opacity = ink.with_opacity(0.55);
+    let faded = ink.faded(0.55);
     let (from, to) = (at(left, y.mean), at(right, y.mean));
     if from.0 > frame.left || to.0 < frame.right {
-        canvas.line(&[from, to], THIN, with_opacity);
+        canvas.line(&[from, to], THIN, faded);
     }
     let (from, to) = (at(x.mean, low), at(x.mean, high));
     if from.1 < frame.bottom || to.1 > frame.top {
-        canvas.line(&[from, to], THIN, with_opacity);
+        canvas.line(&[from, to], THIN, faded);
     }
 }
 
@@ -166,7 +166,7 @@ fn draw_labels(canvas: &mut Canvas, (frame, mut taken): (Frame, Vec<Frame>), sur
         if let Some(place) = places.iter().find(free) {
             let ground = room(place);
             taken.push(ground);
-            canvas.fill_box((ground.left - 1.0, ground.top), (ground.right + 1.0, ground.bottom), WHITE.with_opacity(0.8));
+            canvas.fill_box((ground.left - 1.0, ground.top), (ground.right + 1.0, ground.bottom), WHITE.faded(0.8));
             canvas.text(&text, (place.0, place.1), place.2, WORD);
         }
     }

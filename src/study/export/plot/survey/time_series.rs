@@ -21,8 +21,7 @@ pub fn page(survey: &Survey) -> Option<Page<'_>> {
     let rows = vec![panel::row(small_multiples::height(n)); metrics.len()];
     Some(Page::titled(&title::title(survey), signs, (notes.to_owned(), rows), move |canvas, rows| {
         for (seen, row) in metrics.iter().zip(rows) {
-            let room =
-                panel::draw_heading(canvas, *row, &heading(seen), &format!("{}; panels: {}", better(seen), survey.names()));
+            let room = panel::add_heading(canvas, *row, &heading(seen), &format!("{}; panels: {}", better(seen), survey.names()));
             let factor = measure(seen.measure.unit).0.factor;
             let courses: Vec<Vec<Date>> =
                 seen.courses.iter().map(|dates| dates.iter().map(|date| date.times(factor)).collect()).collect();

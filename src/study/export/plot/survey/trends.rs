@@ -32,11 +32,11 @@ pub fn ribbon(survey: &Survey) -> Option<Page<'_>> {
     let rows = vec![panel::row(RIBBON_HEIGHT); metrics.len()];
     Some(Page::titled(&title::title(survey), signs(survey, LEGEND_ENTRIES), (notes, rows), move |canvas, rows| {
         for (seen, row) in metrics.iter().zip(rows) {
-            let room = panel::draw_heading(canvas, *row, &heading(seen), better(seen));
+            let room = panel::add_heading(canvas, *row, &heading(seen), better(seen));
             let course = response_curve(seen, (lever, numbers), |_| true);
             let look = CurveStyle { unit: seen.measure.unit, name: &axis_title(lever), small: false, numbered: true };
             let ends = [course.xs(0.03), course.ends()];
-            trend::draw(canvas, Frame { left: room.left + panel::Y_TICK_WIDTH, ..room }, &course, &look, ends);
+            trend::draw(canvas, Frame { left: room.left + panel::Y_MARGIN, ..room }, &course, &look, ends);
         }
     }))
 }
@@ -96,7 +96,7 @@ pub fn small_panels(survey: &Survey) -> Option<Page<'_>> {
     Some(Page::titled(&subject, signs, (notes, heights), move |canvas, frames| {
         for ((seen, parts), frame) in metrics.iter().zip(&rows).zip(frames) {
             let frame = Frame { bottom: frame.bottom + panel::AXIS, ..*frame };
-            let room = panel::draw_heading(canvas, frame, &heading(seen), &format!("{}{axes}", better(seen)));
+            let room = panel::add_heading(canvas, frame, &heading(seen), &format!("{}{axes}", better(seen)));
             draw_facets(canvas, room, seen, parts);
         }
     }))
@@ -186,9 +186,9 @@ fn draw_facets(canvas: &mut Canvas, room: Frame, seen: &Response, parts: &[Facet
     let ends = parts.iter().map(|part| part.course.ends()).flat_map(|AxisRange { low, high }| [low, high]);
     let up = AxisRange::covering(ends, 0.0);
     let columns = n_columns(parts.len());
-    let wide = (room.right - room.left - panel::Y_TICK_WIDTH + COLUMN_GAP) / columns as f64 - COLUMN_GAP;
+    let wide = (room.right - room.left - panel::Y_MARGIN + COLUMN_GAP) / columns as f64 - COLUMN_GAP;
     for (idx, part) in parts.iter().enumerate() {
-        let left = room.left + panel::Y_TICK_WIDTH + (idx % columns) as f64 * (wide + COLUMN_GAP);
+        let left = room.left + panel::Y_MARGIN + (idx % columns) as f64 * (wide + COLUMN_GAP);
         let top = room.top + (idx / columns) as f64 * (TITLE_HEIGHT + FACET_HEIGHT + ROW_GAP) + TITLE_HEIGHT;
         let frame = Frame { left, top, right: left + wide, bottom: top + FACET_HEIGHT };
         trend::label(canvas, (left, top - TITLE_HEIGHT + 2.0), &part.label, wide);
