@@ -1,6 +1,6 @@
 //! `folkmoot check`: validates a scenario and shows it in full.
 
-use super::number_format::{behind, count};
+use super::number_format::{count, prefixed};
 use super::run_options::{self, STOP};
 use super::{Failure, Output, messages, scenario};
 use crate::experiment::dead::Baseline;
@@ -75,22 +75,22 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let Some(path) = &args.scenario else { return messages::print(&format!("{:#}\n", json_schema())) };
     if args.dead {
         let name = scenario::load(path, &args.sets)?.name;
-        run_options::begin();
+        run_options::install_handlers();
         let baseline = Baseline::of_file(path, &args.sets, REPLICATES)?;
-        let report =
-            InertParametersReport::new(&name, &baseline, run_options::threads(None), &STOP)?.ok_or_else(run_options::gone)?;
-        return Output::of(args.json, || inert_parameters(&report), || &report).print();
+        let report = InertParametersReport::new(&name, &baseline, run_options::thread_count(None), &STOP)?
+            .ok_or_else(run_options::nothing_written)?;
+        return Output::new(args.json, || render_inert_parameters(&report), || &report).print();
     }
     let (scenario, problems, untried) = Scenario::review(path, &args.sets)?;
     let report = CheckReport::new(&scenario, &problems, untried, args.resolved)?;
     if !args.json && !problems.is_empty() {
         messages::say_rendered(Problems(problems).render(messages::colour()).trim_end());
     }
-    Output::of(args.json, || report.resolved.clone().unwrap_or_else(|| summary(&scenario, &report)), || &report).print()
+    Output::new(args.json, || report.resolved.clone().unwrap_or_else(|| render_summary(&scenario, &report)), || &report).print()
 }
 
 /// Describes the scenario's size, what one run needs, and what full approval would ask of cells and money.
-fn summary(scenario: &Scenario, report: &CheckReport) -> String {
+fn render_summary(scenario: &Scenario, report: &CheckReport) -> String {
     let parts = [
         count(report.parties as usize, "member", "members"),
         count(scenario.bodies.len(), "body", "bodies"),
@@ -122,12 +122,14 @@ fn summary(scenario: &Scenario, report: &CheckReport) -> String {
     text
 }
 
-fn inert_parameters(InertParametersReport { name, replicates, moved, dead, refused, failed }: &InertParametersReport) -> String {
+fn render_inert_parameters(
+    InertParametersReport { name, replicates, moved, dead, refused, failed }: &InertParametersReport,
+) -> String {
     let section = |heading: &str, label: &str, parameters: &[Parameter]| {
         let line = |Parameter { path, value, tried, failure }: &Parameter| {
             format!("  {path} = {value}   {label}: {}\n", failure.clone().unwrap_or_else(|| tried.join(", ")))
         };
-        behind(&format!("\n{heading}:\n"), &parameters.iter().map(line).collect::<String>())
+        prefixed(&format!("\n{heading}:\n"), &parameters.iter().map(line).collect::<String>())
     };
     let total = moved + dead.len() + refused.len() + failed.len();
     format!("{name}: {moved} of {total} parameters affect at least one metric ({replicates} runs for each value tested)\n")

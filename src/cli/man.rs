@@ -25,8 +25,8 @@ pub struct Args {
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let mut program = CommandLine::command().disable_help_subcommand(true);
     program.build();
-    let Some(folder) = &args.out else { return messages::print(&page(&program).1) };
-    for (name, text) in std::iter::once(&program).chain(program.get_subcommands()).map(page) {
+    let Some(folder) = &args.out else { return messages::print(&render_page(&program).1) };
+    for (name, text) in std::iter::once(&program).chain(program.get_subcommands()).map(render_page) {
         write_new(&folder.join(name), text.as_bytes())?;
     }
     messages::say(&format!("wrote the manual pages to {}", folder.display()));
@@ -34,7 +34,7 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
 }
 
 /// Renders the page of a command: its file name and its roff source.
-fn page(command: &Command) -> (String, String) {
+fn render_page(command: &Command) -> (String, String) {
     let man = Man::new(command.clone()).source(concat!("folkmoot ", env!("CARGO_PKG_VERSION")));
     let mut roff = Vec::new();
     man.render(&mut roff).expect("writing to memory cannot fail");

@@ -30,7 +30,7 @@ pub struct Args {
     #[arg(long, value_name = "DIR")]
     out: Option<PathBuf>,
     #[command(flatten)]
-    filling: FolderArgs,
+    folder_options: FolderArgs,
     /// Print one JSON object instead of text, as `sweep` does
     #[arg(long)]
     pub json: bool,
@@ -56,7 +56,7 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     if let commits @ [_, _, ..] = parts.commits().as_slice() {
         messages::say(&format!("note: the shards have the same model version but different commits: {}", commits.join(", ")));
     }
-    let how = args.filling.how(parts.command(), out);
+    let how = args.folder_options.how(parts.command(), out);
     let request = SweepRequest { plan: &plan, shard: None, parts: Some(&parts), how };
     let build = if is_current { String::new() } else { format!("  # with {}", manifest.describe_build()) };
     execution::execute(&request, args.json, &format!("{}{build}", parts.command()))

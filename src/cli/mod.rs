@@ -135,22 +135,22 @@ pub fn main() -> ExitCode {
     let build =
         Build { commit: env!("FOLKMOOT_PACKAGED_COMMIT"), rustc: env!("FOLKMOOT_RUSTC"), target: env!("FOLKMOOT_TARGET") };
     BUILD.get_or_init(|| build);
-    match read() {
+    match parse_command_line() {
         Ok((verb, json)) => verb.run().unwrap_or_else(|failure| failure.tell(json)),
-        Err(error) => misread(&error),
+        Err(error) => report_parse_error(&error),
     }
 }
 
 /// The verb of the command line, and whether it was given `--json`, which not all of them have.
-fn read() -> Result<(Verb, bool), clap::Error> {
-    let line = help::grouped(CommandLine::command()).version(version()).try_get_matches()?;
-    line.subcommand().into_iter().for_each(|(_, args)| plot_option::choose(args));
+fn parse_command_line() -> Result<(Verb, bool), clap::Error> {
+    let line = help::group_commands(CommandLine::command()).version(version_text()).try_get_matches()?;
+    line.subcommand().into_iter().for_each(|(_, args)| plot_option::record_choice(args));
     let json = line.subcommand().is_some_and(|(_, args)| matches!(args.try_get_one::<bool>("json"), Ok(Some(true))));
     Ok((CommandLine::from_arg_matches(&line)?.verb, json))
 }
 
 /// What `--version` prints after the program's name.
-fn version() -> &'static str {
+fn version_text() -> &'static str {
     static TEXT: LazyLock<String> = LazyLock::new(|| {
         let commit = BUILD.get().map_or("unknown", |build| build.commit);
         format!("{} (model version {MODEL_VERSION}, commit {commit})", env!("CARGO_PKG_VERSION"))
@@ -159,14 +159,14 @@ fn version() -> &'static str {
 }
 
 /// The arguments of a verb that is asked of a folder with these options, and with what it does unless it is told otherwise.
-fn usual<A: clap::Args, O: Into<OsString>>(options: impl IntoIterator<Item = O>, folder: &Path) -> A {
+fn default_args<A: clap::Args, O: Into<OsString>>(options: impl IntoIterator<Item = O>, folder: &Path) -> A {
     let line = options.into_iter().map(Into::<OsString>::into).chain(["--".into(), folder.into()]);
     let verb = A::augment_args(clap::Command::new("usual").no_binary_name(true));
     verb.try_get_matches_from(line).and_then(|found| A::from_arg_matches(&found)).expect("a folder and known options are enough")
 }
 
 /// Help, the version, or a line that makes no sense.
-fn misread(error: &clap::Error) -> ExitCode {
+fn report_parse_error(error: &clap::Error) -> ExitCode {
     if error.use_stderr() && error.kind() != ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand {
         let verb = std::env::args_os().nth(1).and_then(|word| word.into_string().ok()).filter(|word| !word.starts_with('-'));
         return usage_errors::failure(error, verb.as_deref()).tell(std::env::args_os().any(|arg| arg == "--json"));

@@ -49,9 +49,9 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
         return Ok(ExitCode::SUCCESS);
     }
     let Some(name) = &args.preset else {
-        return messages::print(&SECTIONS.map(section).join("\n"));
+        return messages::print(&SECTIONS.map(render_section).join("\n"));
     };
-    let Some(file) = shipped::named(name) else {
+    let Some(file) = shipped::find_by_name(name) else {
         let near = nearest_or_all(name, &FILES.iter().map(|file| file.preset.name).collect::<Vec<_>>());
         let hint = near.as_deref().filter(|hint| hint.ends_with('?')).unwrap_or("`folkmoot new --list` lists them");
         let expected = "a scenario or experiment that comes with Folkmoot";
@@ -93,12 +93,12 @@ fn write_scenario(scenario: &Shipped, experiment: &Path) -> Result<(), Failure> 
 }
 
 /// Lists a folder's files under its heading, each with the rule that it shows or else the question that it asks.
-fn section((folder, kind, heading): (&'static str, Kind, &str)) -> String {
+fn render_section((folder, kind, heading): (&'static str, Kind, &str)) -> String {
     // `PRESETS` has the top folder in the order that suits a newcomer.
     let presets: Vec<&Preset> = if folder.is_empty() { PRESETS.iter().collect() } else { shipped::in_folder(folder).collect() };
     let width = presets.iter().map(|preset| preset.name.len()).fold(19, usize::max);
     let line = |preset: &Preset| {
-        let whose = number_format::behind(", after ", preset.tag("after").unwrap_or_default());
+        let whose = number_format::prefixed(", after ", preset.tag("after").unwrap_or_default());
         let purpose =
             if kind == Kind::Limits { "How much damage is acceptable for a given attack budget?" } else { preset.question() };
         let about = format!("{}{whose}", preset.tag("# Shows").unwrap_or(purpose));

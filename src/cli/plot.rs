@@ -41,7 +41,7 @@ pub struct Args {
     #[arg(value_name = "DIR")]
     folder: PathBuf,
     /// Kinds of plot [default: all that fit the design]
-    #[arg(long = "kind", value_name = "KIND,...", value_delimiter = ',', value_parser = kind)]
+    #[arg(long = "kind", value_name = "KIND,...", value_delimiter = ',', value_parser = parse_kind)]
     kinds: Vec<Kind>,
     /// Ids of the metrics, at most six in one plot [default: those that the experiment reports]
     #[arg(long = "metric", value_name = "ID,...", value_delimiter = ',')]
@@ -60,7 +60,7 @@ pub struct Args {
     pub json: bool,
 }
 
-fn kind(text: &str) -> Result<Kind, String> {
+fn parse_kind(text: &str) -> Result<Kind, String> {
     let found = Kind::ALL.into_iter().find(|kind| kind.word() == text);
     found.ok_or_else(|| format!("expected one of {}", Kind::ALL.map(|kind| kind.word()).join(", ")))
 }
@@ -71,15 +71,15 @@ fn kind(text: &str) -> Result<Kind, String> {
 /// When it is no finished result folder, an axis or a metric is not there, a kind that was asked for does not fit, or the disk
 /// refuses.
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
-    let tables = result_folders::open(&args.folder, &args.worlds)?;
-    let data = plot_data(&tables, &args.metrics, &args.by, args.front.as_deref(), command(args, &tables))?;
+    let tables = result_folders::open_tables(&args.folder, &args.worlds)?;
+    let data = plot_data(&tables, &args.metrics, &args.by, args.front.as_deref(), reproducing_command(args, &tables))?;
     let mut report = PlotReport::new(&data, &args.kinds, &args.folder)?;
-    let to_files = |(kind, drawn): (Kind, _)| result_folders::picture(&format!("plots/{}", kind.word()), drawn);
+    let to_files = |(kind, drawn): (Kind, _)| result_folders::plot_files(&format!("plots/{}", kind.word()), drawn);
     let files: Vec<_> = report.drawings.drain(..).flat_map(to_files).collect();
-    let is_written = result_folders::write(&args.folder, &files, true);
+    let is_written = result_folders::write_derived(&args.folder, &files, true);
     report.written = files.iter().filter(|_| is_written).map(|(name, _)| args.folder.join(name).display().to_string()).collect();
     // The titles state the findings, so they are printed if the plots could not be written.
-    Output::of(args.json, || if is_written { String::new() } else { report.titles.join("\n") + "\n" }, || &report).print()?;
+    Output::new(args.json, || if is_written { String::new() } else { report.titles.join("\n") + "\n" }, || &report).print()?;
     for SkippedPlot { kind, needs, found } in report.skipped.iter().filter(|_| !args.json) {
         messages::say(&format!("not drawn: {kind}, which needs {needs}; found {found}"));
     }
@@ -87,7 +87,7 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
 }
 
 /// Returns the command that reproduces the plots.
-fn command(args: &Args, tables: &Tables) -> String {
-    let line = Line::of("plot").words([result_folders::usual_folder(&tables.about.name)]).list("--metric", &args.metrics);
+fn reproducing_command(args: &Args, tables: &Tables) -> String {
+    let line = Line::new("plot").words([result_folders::default_folder(&tables.about.name)]).list("--metric", &args.metrics);
     line.list("--by", &args.by).list("--worlds", &args.worlds).option("--front", &args.front).0
 }

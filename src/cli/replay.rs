@@ -2,12 +2,12 @@
 
 use super::command_line::Line;
 use super::run_options::{self, STOP};
-use super::trace_text::{self, Narrow};
+use super::trace_text::{self, TraceFilter};
 use super::{Failure, Output, messages, run_text};
 use crate::experiment::origin::Origin;
 use crate::experiment::verify::{Agreement, Difference};
 use crate::folder::RUNS;
-use crate::report::replay::{ReplayReport, find_run, locate};
+use crate::report::replay::{ReplayReport, find_run, locate_run};
 use crate::runs::Status;
 use crate::scenario::Scenario;
 use crate::text::capital;
@@ -48,7 +48,7 @@ pub struct Args {
     #[arg(long)]
     trace: bool,
     #[command(flatten)]
-    narrow: Narrow,
+    narrow: TraceFilter,
     /// Print JSON instead of text
     #[arg(long)]
     pub json: bool,
@@ -61,16 +61,16 @@ pub struct Args {
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let (folder, row) = find_run(&args.run_id, args.folder.as_deref())?;
     let origin = Origin::of(&folder)?;
-    run_options::begin();
+    run_options::install_handlers();
     if args.trace {
-        let Some((point, replicate)) = locate(&origin, &row, &STOP)? else { return Ok(ExitCode::from(130)) };
+        let Some((point, replicate)) = locate_run(&origin, &row, &STOP)? else { return Ok(ExitCode::from(130)) };
         note_other_model(&origin);
         let scenario = Scenario { name: origin.manifest.name.clone(), ..origin.plan.points[point].scenario.clone() };
-        return messages::print(&trace_text::story(&scenario, replicate, &args.narrow, args.json)?);
+        return messages::print(&trace_text::render_trace(&scenario, replicate, &args.narrow, args.json)?);
     }
     let Some(report) = ReplayReport::new(&origin, &row, &STOP)? else { return Ok(ExitCode::from(130)) };
     note_other_model(&origin);
-    Output::of(args.json, || render(args, &origin, row.line, &report), || &report).print()?;
+    Output::new(args.json, || render(args, &origin, row.line, &report), || &report).print()?;
     Ok(if report.same { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
 
@@ -88,7 +88,8 @@ fn render(args: &Args, origin: &Origin, line: u64, report: &ReplayReport) -> Str
     if report.status != Status::Ok.word() {
         text += &format!("\nIts status is `{}`: {}\n", report.status, report.note);
     }
-    text += &run_text::of_one(&origin.plan.columns, &report.metrics.iter().map(|(_, value)| *value).collect::<Vec<_>>());
+    text +=
+        &run_text::render_single_run(&origin.plan.columns, &report.metrics.iter().map(|(_, value)| *value).collect::<Vec<_>>());
     let line = format!("line {line} of {}", origin.folder.join(RUNS).display());
     text += &match &report.agreement {
         Agreement::Same => format!("\nThe result matches {line} byte for byte.\n"),
@@ -97,6 +98,6 @@ fn render(args: &Args, origin: &Origin, line: u64, report: &ReplayReport) -> Str
             format!("\nThe result differs from {line} in column {column}: expected `{expected}`, found `{found}`\n")
         }
     };
-    let trace = Line::of("replay").words([id]).words(args.folder.as_ref().map(|folder| folder.display())).flag("--trace", true);
+    let trace = Line::new("replay").words([id]).words(args.folder.as_ref().map(|folder| folder.display())).flag("--trace", true);
     text + &format!("To see its events: {}\n", trace.0)
 }

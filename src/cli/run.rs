@@ -76,31 +76,31 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let scenario = scenario::load(&args.scenario, &scenario::with_seed(&args.sets, args.seed))?;
     let replicates = args.replicates.unwrap_or(u64::from(scenario.replicates));
     let out = args.out.clone().unwrap_or_else(|| Path::new("output").join(&scenario.name));
-    let command = line(args, &file_name(&args.scenario), &scenario, replicates).0;
+    let command = reproducing_command(args, &file_name(&args.scenario), &scenario, replicates).0;
     let request = RunRequest { scenario: &scenario, replicates, how: args.running.how(&command, &out) };
-    run_options::begin();
+    run_options::install_handlers();
     let beside = if scenario.without.is_empty() { 0 } else { replicates.min(BESIDE) };
     let mut bar = Bar::new(replicates + beside);
-    let ended = conduct(&request, &STOP, &mut |progress| bar.see(progress));
+    let ended = conduct(&request, &STOP, &mut |progress| bar.update(progress));
     bar.end(|_| Identity::of(&scenario.resolved).point, &out);
     let (finished, already) = match ended? {
         Conclusion::Finished(finished) => (finished, false),
         Conclusion::Already(finished) => (finished, true),
         Conclusion::Stopped(runs) => {
             let but = if runs.total() == replicates { " (the runs without the rule in question are unfinished)" } else { "" };
-            let hint = run_options::way_on(args.running.filling.force);
+            let hint = run_options::resume_hint(args.running.folder_options.force);
             return Err(run_options::interrupted(runs.total(), &format!("{replicates} runs{but}"), &out, &hint));
         }
     };
-    let again = line(args, &args.scenario.to_string_lossy(), &scenario, replicates).out(args.out.as_deref()).0;
+    let again = reproducing_command(args, &args.scenario.to_string_lossy(), &scenario, replicates).out(args.out.as_deref()).0;
     let report = RunReport::new(&scenario, &finished);
-    Output::of(args.json, || run_text::render(&report, &scenario, &again, args.all), || &report).print()?;
-    run_options::complete(&out, already, &finished.runs, finished.undrawn)
+    Output::new(args.json, || run_text::render(&report, &scenario, &again, args.all), || &report).print()?;
+    run_options::report_completion(&out, already, &finished.runs, finished.undrawn)
 }
 
 /// The command that gives the same results: no threads, no folder, no resuming. In files the scenario goes by its bare name,
 /// because a result does not depend on where it was made.
-fn line(args: &Args, file: &str, scenario: &Scenario, replicates: u64) -> Line {
+fn reproducing_command(args: &Args, file: &str, scenario: &Scenario, replicates: u64) -> Line {
     let sets = args.sets.iter().filter(|(path, _)| path != "seed" && path != "replicates");
-    Line::of("run").words([file]).sets(sets).option("--seed", [scenario.seed]).option("--replicates", [replicates])
+    Line::new("run").words([file]).sets(sets).option("--seed", [scenario.seed]).option("--replicates", [replicates])
 }

@@ -41,7 +41,7 @@ pub const SECTIONS: [(&str, Kind, &str); 10] = [
 ];
 
 /// Finds a file by its name for `folkmoot new`.
-pub fn named(name: &str) -> Option<&'static Shipped> {
+pub fn find_by_name(name: &str) -> Option<&'static Shipped> {
     FILES.iter().find(|file| file.preset.name == name)
 }
 
@@ -63,7 +63,7 @@ impl Shipped {
 
     /// The scenario that an experiment sweeps; `None` for other files.
     pub fn scenario(&self) -> Option<&'static Shipped> {
-        named(self.scenario_path()?.rsplit('/').next()?.strip_suffix(".toml")?)
+        find_by_name(self.scenario_path()?.rsplit('/').next()?.strip_suffix(".toml")?)
     }
 
     /// The text to write. Paths to other shipped files, in the key `scenario` and in comments, become file names in one folder.

@@ -1,7 +1,7 @@
 //! `folkmoot trace`: narrates one run, one proposal or one member.
 
 use super::scenario::{self, Edit};
-use super::trace_text::{self, Narrow};
+use super::trace_text::{self, TraceFilter};
 use super::{Failure, messages};
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -45,7 +45,7 @@ pub struct Args {
     #[arg(long, value_name = "R", default_value_t = 0)]
     replicate: u64,
     #[command(flatten)]
-    narrow: Narrow,
+    narrow: TraceFilter,
     /// Override the scenario value at a dotted path; may be repeated
     #[arg(long = "set", value_name = "PATH=VALUE", value_parser = scenario::edit)]
     sets: Vec<Edit>,
@@ -63,5 +63,5 @@ pub struct Args {
 /// What is wrong with the scenario, and names and days that it does not have.
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let scenario = scenario::load(&args.scenario, &scenario::with_seed(&args.sets, args.seed))?;
-    messages::print(&trace_text::story(&scenario, args.replicate, &args.narrow, args.json)?)
+    messages::print(&trace_text::render_trace(&scenario, args.replicate, &args.narrow, args.json)?)
 }

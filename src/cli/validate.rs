@@ -24,7 +24,7 @@ A vector with an invalid input fails with an error that names it; the others are
 Exit codes: 0 no vector failed; 1 a vector failed; 2 the file or one of its vectors is invalid.";
 
 /// The vectors that are checked unless `--vectors` names a file.
-const PUBLISHED: &str = include_str!("../../tests/vectors/published.json");
+const PUBLISHED_VECTORS: &str = include_str!("../../tests/vectors/published.json");
 
 /// Check rules, indices and closed forms against published results
 #[derive(clap::Args)]
@@ -44,7 +44,7 @@ pub struct Args {
 /// If the file is unreadable or invalid, or the output cannot be written.
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let file = args.vectors.as_ref().map_or_else(|| "the built-in vectors".to_owned(), |path| path.display().to_string());
-    let text = args.vectors.as_ref().map_or_else(|| Ok(PUBLISHED.to_owned()), |path| Limit::SMALL.read_text(path));
+    let text = args.vectors.as_ref().map_or_else(|| Ok(PUBLISHED_VECTORS.to_owned()), |path| Limit::SMALL.read_text(path));
     let text = text.map_err(|error| match TooLarge::of(&error) {
         Some(size) => Failure::wrong(&file, &size.found, &size.expected, size.hint),
         None => Failure::wrong(&file, &error.to_string(), "a readable file of test vectors", "check the path after `--vectors`"),
@@ -52,7 +52,7 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let malformed =
         |error: &VectorError| Failure::wrong(&format!("{file}: {}", error.place), &error.found, &error.expected, &error.hint);
     let report = ValidateReport::new(&text).map_err(|error| malformed(&error))?;
-    Output::of(args.json, || render(&report), || &report).print()?;
+    Output::new(args.json, || render(&report), || &report).print()?;
     let invalid: Vec<&VectorError> = report.kinds.iter().flat_map(|kind| &kind.refused).collect();
     invalid.iter().filter(|_| !args.json).for_each(|error| _ = malformed(error).tell(false));
     Ok(ExitCode::from(if invalid.is_empty() { u8::from(report.failed > 0) } else { WRONG_REQUEST }))
@@ -65,7 +65,7 @@ fn render(ValidateReport { kinds, passed, failed, not_covered }: &ValidateReport
         let [passed, failed, not_covered] = [kind.passed, kind.failed, kind.not_covered].map(count);
         [kind.kind.clone(), kind.answered_by.to_owned(), passed, failed, not_covered, kind.note.clone()]
     });
-    let mut text = number_format::aligned(std::iter::once(header).chain(rows));
+    let mut text = number_format::aligned_table(std::iter::once(header).chain(rows));
     for Mismatch { id, key, expected, got, source } in kinds.iter().flat_map(|kind| &kind.mismatches) {
         let got = got.as_ref().map_or_else(|| "no such output".to_owned(), Value::to_string);
         text += &format!("\n{id}: {key}\n  expected  {expected}\n  got       {got}\n  source    {source}\n");

@@ -1,6 +1,6 @@
 //! `folkmoot verify`: checks that a result folder matches its scenario.
 
-use super::number_format::{behind, more_line};
+use super::number_format::{more_line, prefixed};
 use super::run_options::{self, STOP};
 use super::{Failure, Output, WRONG_REQUEST};
 use crate::experiment::origin::Origin;
@@ -66,11 +66,11 @@ const MAX_LISTED: usize = 5;
 /// When the folder holds no results, or cannot be read.
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let origin = Origin::of(&args.folder)?;
-    run_options::begin();
-    let threads = run_options::threads(args.threads);
+    run_options::install_handlers();
+    let threads = run_options::thread_count(args.threads);
     let request = VerifyRequest { origin: &origin, sample: args.sample, seed: args.seed, threads };
-    let report = VerifyReport::new(&request, &STOP)?.ok_or_else(run_options::gone)?;
-    Output::of(args.json, || render(&report, &origin.manifest, args.seed), || &report).print()?;
+    let report = VerifyReport::new(&request, &STOP)?.ok_or_else(run_options::nothing_written)?;
+    Output::new(args.json, || render(&report, &origin.manifest, args.seed), || &report).print()?;
     Ok(match (report.files, report.differing.is_empty()) {
         (Files::Changed, _) => ExitCode::FAILURE,
         (_, true) => ExitCode::SUCCESS,
@@ -108,5 +108,5 @@ fn render(report: &VerifyReport, manifest: &Manifest, seed: u64) -> String {
         let Difference { line, column, found, expected, .. } = &row.difference;
         text += &format!("\nline {line}, column {column}: expected `{expected}`, found `{found}`\n  {}\n", row.replay);
     }
-    text + &behind("\n", &more_line(report.differing.len(), MAX_LISTED, "more"))
+    text + &prefixed("\n", &more_line(report.differing.len(), MAX_LISTED, "more"))
 }

@@ -12,13 +12,13 @@ pub struct Line(pub String);
 
 impl Line {
     /// `folkmoot VERB`.
-    pub fn of(verb: &str) -> Line {
+    pub fn new(verb: &str) -> Line {
         Line(format!("folkmoot {verb}"))
     }
 
     /// The command that reproduces a sweep, without the options that do not affect results.
     pub fn sweep(file: &str, seed: Option<u64>, replicates: Option<u64>) -> Line {
-        Line::of("sweep").words([file]).option("--seed", seed).option("--replicates", replicates)
+        Line::new("sweep").words([file]).option("--seed", seed).option("--replicates", replicates)
     }
 
     /// With these words behind it.

@@ -1,7 +1,7 @@
 //! The report of `folkmoot compare`.
 
 use super::json::{self, merge};
-use super::{Variant, invalid, number_format::once};
+use super::{Variant, invalid, number_format::distinct};
 use crate::error::Error;
 use crate::experiment::compare::{Change, Comparison, Contrast, Pair};
 use crate::metrics::{Column, Columns, waits_by_kind};
@@ -42,7 +42,7 @@ pub fn compared_metrics(variants: &[Variant], named: &[String]) -> Result<Vec<St
             }
         }
     }
-    Ok(once(named.iter().cloned()))
+    Ok(distinct(named.iter().cloned()))
 }
 
 impl CompareReport<'_> {

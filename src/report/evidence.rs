@@ -1,6 +1,6 @@
 //! Summarises in one sentence how settings affect a metric: the best, how certain that is, and the other extreme.
 
-use super::number_format::{full, value};
+use super::number_format::{value, with_unit};
 use crate::export::survey::in_common;
 use crate::metrics::{Better, Unit};
 use crate::scenario::shown;
@@ -33,7 +33,7 @@ impl Evidence<'_> {
         let Some(summary) = self.sights[setting].summary else { return "no value".to_owned() };
         let [known, all] = self.runs[setting];
         let part = if known < all { format!(" in {known} of {all} runs") } else { String::new() };
-        format!("{}{}{part}", full(self.measure.unit, summary.mean), bracket(self.measure.unit, summary.interval))
+        format!("{}{}{part}", with_unit(self.measure.unit, summary.mean), interval_text(self.measure.unit, summary.interval))
     }
 
     /// The settings with the least and the largest mean; `None` where no run has a value.
@@ -54,7 +54,7 @@ pub fn missing_values_warning(id: &str, [known, all]: [usize; 2], more: &str) ->
 const SHARE_TOLERANCE: f64 = 0.1;
 
 /// Warns of missing values over all settings, and names the two extreme settings if they differ much.
-pub fn warning(evidence: &Evidence) -> Option<String> {
+pub fn coverage_warning(evidence: &Evidence) -> Option<String> {
     let share = |setting: &usize| evidence.runs[*setting][0] as f64 / evidence.runs[*setting][1].max(1) as f64;
     let by_share = |a: &usize, b: &usize| share(a).total_cmp(&share(b));
     let (least, most) = ((0..evidence.runs.len()).min_by(by_share)?, (0..evidence.runs.len()).max_by(by_share)?);
@@ -67,9 +67,9 @@ pub fn warning(evidence: &Evidence) -> Option<String> {
 }
 
 /// Returns the finding and any warning, a line each.
-pub fn lines(evidence: &Evidence) -> String {
-    let warning = warning(evidence).map_or_else(String::new, |warning| format!("warning: {warning}\n"));
-    format!("{}\n{warning}", sentence(evidence))
+pub fn finding_lines(evidence: &Evidence) -> String {
+    let warning = coverage_warning(evidence).map_or_else(String::new, |warning| format!("warning: {warning}\n"));
+    format!("{}\n{warning}", describe_finding(evidence))
 }
 
 /// Whether there are enough settings and runs to test differences.
@@ -83,7 +83,7 @@ pub fn has_replicates(sights: &[Sight]) -> bool {
 }
 
 /// What settings do to the metric.
-fn sentence(evidence: &Evidence) -> String {
+fn describe_finding(evidence: &Evidence) -> String {
     let (Measure { id, unit, better, .. }, n) = (evidence.measure, evidence.sights.len());
     let Some(ends) = evidence.extremes() else { return format!("{id}: no run has a value.") };
     if n == 1 {
@@ -103,13 +103,13 @@ fn sentence(evidence: &Evidence) -> String {
     let all_best = evidence.sights.iter().filter(|sight| sight.best || sight.rivals).count();
     let way = if *better == Better::Up { "higher is better" } else { "lower is better" };
     let words = evidence.describe(best);
-    let last = worst(evidence)
+    let last = worst_setting(evidence)
         .map_or_else(String::new, |last| format!("; {} is worst, {}", evidence.describe(last), evidence.mean(last)));
     match all_best {
         1 => format!("{id} ({way}): {words} is best, {}{last}.", evidence.mean(best)),
         all if all == n => {
             let none = "no setting is significantly worse than the best";
-            match ends.map(|(_, summary)| full(*unit, summary.mean)) {
+            match ends.map(|(_, summary)| with_unit(*unit, summary.mean)) {
                 [low, high] if low == high => format!("{id} ({way}): {none}; all are about {}.", evidence.mean(best)),
                 [low, high] => format!("{id} ({way}): {none}; their means range from {low} to {high}."),
             }
@@ -130,7 +130,7 @@ fn sentence(evidence: &Evidence) -> String {
 }
 
 /// The setting whose mean lies furthest from the best, if it is significantly worse.
-fn worst(evidence: &Evidence) -> Option<usize> {
+fn worst_setting(evidence: &Evidence) -> Option<usize> {
     let sign = evidence.measure.better.more().map(|more| if more { 1.0 } else { -1.0 })?;
     let score = |setting: &usize| evidence.sights[*setting].summary.map_or(f64::INFINITY, |summary| sign * summary.mean);
     let last = (0..evidence.sights.len()).min_by(|a, b| score(a).total_cmp(&score(b)))?;
@@ -138,7 +138,7 @@ fn worst(evidence: &Evidence) -> Option<usize> {
 }
 
 /// An interval in brackets with a space before; nothing without one.
-pub fn bracket(unit: Option<Unit>, interval: Option<Interval>) -> String {
+pub fn interval_text(unit: Option<Unit>, interval: Option<Interval>) -> String {
     let Some(Interval { low, high, method }) = interval else { return String::new() };
     match method {
         Method::ExactBound if low <= 0.0 => format!(" (up to {})", value(unit, high)),
@@ -158,7 +158,7 @@ mod tests {
         let cells: Vec<Vec<String>> = (0..settings.len()).map(|setting| vec![setting.to_string()]).collect();
         let runs: Vec<[usize; 2]> = settings.iter().map(|values| [values.len(); 2]).collect();
         let measure = Measure { id: "m".to_owned(), unit: Some(Unit::Count), better, definition: String::new() };
-        sentence(&Evidence { measure: &measure, sights: &sights, runs: &runs, levers: vec!["a"], settings: &cells })
+        describe_finding(&Evidence { measure: &measure, sights: &sights, runs: &runs, levers: vec!["a"], settings: &cells })
     }
 
     #[test]

@@ -6,7 +6,7 @@ use crate::text;
 use folkmoot_base::format;
 
 /// Rows of text with their columns aligned; the last column is left ragged, and a name that is too long for another loses its middle.
-pub fn aligned<R: AsRef<[String]>>(rows: impl IntoIterator<Item = R>) -> String {
+pub fn aligned_table<R: AsRef<[String]>>(rows: impl IntoIterator<Item = R>) -> String {
     let cells = |row: R| match row.as_ref() {
         [] => Vec::new(),
         [others @ .., last] => others.iter().map(|cell| text::name(cell)).chain([last.clone()]).collect::<Vec<String>>(),
@@ -27,12 +27,12 @@ pub fn aligned<R: AsRef<[String]>>(rows: impl IntoIterator<Item = R>) -> String 
 }
 
 /// The first row of a table, of names with commas between them.
-pub fn header(columns: &str) -> Vec<String> {
+pub fn header_row(columns: &str) -> Vec<String> {
     columns.split(',').map(str::to_owned).collect()
 }
 
 /// Each of them once, in the order in which they come.
-pub fn once<T: PartialEq>(all: impl IntoIterator<Item = T>) -> Vec<T> {
+pub fn distinct<T: PartialEq>(all: impl IntoIterator<Item = T>) -> Vec<T> {
     all.into_iter().fold(Vec::new(), |mut known, one| {
         if !known.contains(&one) {
             known.push(one);
@@ -42,7 +42,7 @@ pub fn once<T: PartialEq>(all: impl IntoIterator<Item = T>) -> Vec<T> {
 }
 
 /// A text behind a comma or the like; nothing where there is none.
-pub fn behind(comma: &str, text: &str) -> String {
+pub fn prefixed(comma: &str, text: &str) -> String {
     if text.is_empty() { String::new() } else { format!("{comma}{text}") }
 }
 
@@ -57,10 +57,10 @@ pub fn count(n: usize, one: &str, many: &str) -> String {
 }
 
 /// How many of so many settings are listed on a screen: all that a reader can compare, of a sample a few to show what there is.
-pub fn listed(settings: usize) -> usize {
-    const ALL: usize = 60;
-    const FEW: usize = 10;
-    if settings > ALL { FEW } else { settings }
+pub fn n_listed(settings: usize) -> usize {
+    const MAX_LISTED_IN_FULL: usize = 60;
+    const SAMPLE_SIZE: usize = 10;
+    if settings > MAX_LISTED_IN_FULL { SAMPLE_SIZE } else { settings }
 }
 
 /// Whether numbers of a unit are read as percent.
@@ -69,7 +69,7 @@ pub fn is_percent(unit: Unit) -> bool {
 }
 
 /// What people read in the place of 1: shares are percent.
-pub fn factor(unit: Unit) -> f64 {
+pub fn display_factor(unit: Unit) -> f64 {
     if is_percent(unit) { 100.0 } else { 1.0 }
 }
 
@@ -77,14 +77,14 @@ pub fn factor(unit: Unit) -> f64 {
 pub fn value(unit: impl Into<Option<Unit>>, value: f64) -> String {
     match unit.into() {
         Some(Unit::Money) => format::fixed(value, if value.abs() < 99.995 && value.fract() != 0.0 { 2 } else { 0 }),
-        unit => format::significant(unit.map_or(1.0, factor) * value),
+        unit => format::significant(unit.map_or(1.0, display_factor) * value),
     }
 }
 
 /// A value with its unit behind it.
-pub fn full(unit: impl Into<Option<Unit>>, value: f64) -> String {
+pub fn with_unit(unit: impl Into<Option<Unit>>, value: f64) -> String {
     let unit = unit.into();
-    self::value(unit, value) + unit.map_or("", suffix)
+    self::value(unit, value) + unit.map_or("", unit_suffix)
 }
 
 /// Marks a formatted value with the scenario's currency, if it is money.
@@ -93,7 +93,7 @@ pub fn in_currency(currency: &str, unit: Unit, value: &str) -> String {
 }
 
 /// What stands behind a value.
-pub fn suffix(unit: Unit) -> &'static str {
+pub fn unit_suffix(unit: Unit) -> &'static str {
     match unit {
         Unit::Share => " %",
         Unit::YesNo => " % of runs",
@@ -105,12 +105,12 @@ pub fn suffix(unit: Unit) -> &'static str {
 }
 
 /// The unit behind a difference.
-pub fn apart(unit: Unit) -> &'static str {
-    if is_percent(unit) { " points" } else { suffix(unit) }
+pub fn difference_suffix(unit: Unit) -> &'static str {
+    if is_percent(unit) { " points" } else { unit_suffix(unit) }
 }
 
 /// What stands behind the mean of a setting: whether it is the best, or may be as good.
-pub fn mark(sight: &Sight) -> &'static str {
+pub fn standing_mark(sight: &Sight) -> &'static str {
     match sight {
         Sight { best: true, .. } => " *",
         Sight { rivals: true, .. } => " ~",
@@ -142,8 +142,8 @@ mod tests {
     #[test]
     fn columns_are_aligned_and_lines_end_with_text() {
         let rows = [["a", "bb", "c"], ["aaa", "b", ""]].map(|row| row.map(str::to_owned));
-        assert_eq!(aligned(rows), "a    bb  c\naaa  b\n");
+        assert_eq!(aligned_table(rows), "a    bb  c\naaa  b\n");
         let rows = [["山田", "1"], ["Zoe\u{308}", "2"], ["👩‍🌾", "3"], ["\u{1b}[2J", "4"]].map(|row| row.map(str::to_owned));
-        assert_eq!(aligned(rows), "山田       1\nZoe\u{308}        2\n👩‍🌾         3\n\\u001b[2J  4\n");
+        assert_eq!(aligned_table(rows), "山田       1\nZoe\u{308}        2\n👩‍🌾         3\n\\u001b[2J  4\n");
     }
 }

@@ -1,6 +1,6 @@
 //! The report of `folkmoot plot`, and the conversion of result tables to the data of its plots.
 
-use super::number_format::{behind, once};
+use super::number_format::{distinct, prefixed};
 use super::{invalid, selection};
 use crate::error::Error;
 use crate::export::survey::{Front, Lever, Response, SAMPLED, Survey, Trend, shown_settings};
@@ -76,12 +76,12 @@ pub fn plot_data(
     front: Option<&str>,
     command: String,
 ) -> Result<Survey, Error> {
-    let settings = &selection::settings(tables, by)?;
-    let (metrics, pair) = (selection::metrics(tables, metrics)?, front_metrics(tables, front)?);
-    let all = once(metrics.iter().copied().chain(pair.into_iter().flatten().map(|(metric, _)| metric)));
+    let settings = &selection::group_settings(tables, by)?;
+    let (metrics, pair) = (selection::select_metrics(tables, metrics)?, front_metrics(tables, front)?);
+    let all = distinct(metrics.iter().copied().chain(pair.into_iter().flatten().map(|(metric, _)| metric)));
     let values = tables.values(&all)?;
     let mut responses: Vec<Response> =
-        all.iter().zip(&values).map(|(metric, values)| response(tables, settings, *metric, values)).collect();
+        all.iter().zip(&values).map(|(metric, values)| metric_response(tables, settings, *metric, values)).collect();
     let courses = tables.over_time(settings, &all)?.unwrap_or_default();
     responses.iter_mut().zip(courses).for_each(|(response, courses)| response.courses = courses);
     let front = pair.filter(|_| settings.len() <= SAMPLED).map(|pair| {
@@ -96,7 +96,7 @@ pub fn plot_data(
     let other_model = tables.about.model_version.as_ref().filter(|version| *version != crate::runs::MODEL_VERSION);
     let model = other_model.map_or_else(String::new, |version| format!(", model version {version}"));
     let failed = if tables.failed > 0 { format!(", {} more failed", tables.failed) } else { String::new() };
-    let beside = behind(", ", &settings.beside());
+    let beside = prefixed(", ", &settings.beside());
     let lever = |(place, &axis): (usize, &usize)| Lever::of(&tables.axes[axis].name, &settings.values(place));
     Ok(Survey {
         head: Head {
@@ -114,7 +114,7 @@ pub fn plot_data(
     })
 }
 
-fn response(tables: &Tables, settings: &Settings, metric: usize, values: &[Option<f64>]) -> Response {
+fn metric_response(tables: &Tables, settings: &Settings, metric: usize, values: &[Option<f64>]) -> Response {
     let sampled = settings.len() > SAMPLED;
     let sights = answer(tables, settings, metric, values, Question { baseline: 0, zone: 0.0 }).sights;
     let kept = if settings.len() > MAX_ECDF_SETTINGS { 0 } else { settings.len() };
@@ -123,12 +123,12 @@ fn response(tables: &Tables, settings: &Settings, metric: usize, values: &[Optio
         sights,
         runs: (0..kept).map(|setting| settings.units(&Column(tables, values), setting)).collect(),
         courses: Vec::new(),
-        trends: if sampled { trends(tables, metric, values) } else { Vec::new() },
+        trends: if sampled { axis_trends(tables, metric, values) } else { Vec::new() },
     }
 }
 
 /// The metric along every axis that varies.
-fn trends(tables: &Tables, metric: usize, values: &[Option<f64>]) -> Vec<Trend> {
+fn axis_trends(tables: &Tables, metric: usize, values: &[Option<f64>]) -> Vec<Trend> {
     let kind = crate::stats::of_means(tables.metrics[metric].kind(values.iter().flatten().copied()));
     let axes = tables.axes.iter().filter(|axis| axis.varies());
     let trend = |axis: &crate::tables::Axis| Trend {
@@ -169,7 +169,7 @@ fn front_metrics(tables: &Tables, front: Option<&str>) -> Result<Option<[Objecti
 /// `ID`, `ID:up` or `ID:down`.
 fn parse_objective(tables: &Tables, text: &str) -> Result<Objective, Error> {
     let (id, way) = text.split_once(':').map_or((text, None), |(id, way)| (id, Some(way)));
-    let metric = selection::metric(tables, "--front", id)?;
+    let metric = selection::find_metric(tables, "--front", id)?;
     let more = match way {
         Some("up") => Some(true),
         Some("down") => Some(false),

@@ -44,7 +44,7 @@ impl ReplayReport {
     /// If the row belongs to no design point, or another model version wrote it and this build gives different values.
     pub fn new(origin: &Origin, row: &RowCheck, stop: &AtomicBool) -> Result<Option<Self>, Error> {
         let names = header(origin)?;
-        let rerun = locate(origin, row, stop)?.and_then(|_| Again::new(origin, &names, stop).make(row));
+        let rerun = locate_run(origin, row, stop)?.and_then(|_| Again::new(origin, &names, stop).make(row));
         Ok(rerun.map(|(run, agreement)| ReplayReport {
             run_id: run_id(&row.text).unwrap_or_default().to_owned(),
             folder: origin.folder.display().to_string(),
@@ -62,7 +62,7 @@ impl ReplayReport {
 
 /// Returns the design point and replicate of a row that this build can repeat, or `None` if stopped. A row from another model
 /// version is rerun to check that its values are the same.
-pub(crate) fn locate(origin: &Origin, row: &RowCheck, stop: &AtomicBool) -> Result<Option<(usize, u64)>, Error> {
+pub(crate) fn locate_run(origin: &Origin, row: &RowCheck, stop: &AtomicBool) -> Result<Option<(usize, u64)>, Error> {
     let names = header(origin)?;
     let mut again = Again::new(origin, &names, stop);
     if !origin.same_version() {
@@ -79,8 +79,8 @@ pub(crate) fn locate(origin: &Origin, row: &RowCheck, stop: &AtomicBool) -> Resu
 }
 
 /// Returns the command that replays a run.
-pub(crate) fn command(run_id: &str, folder: &Path) -> String {
-    Line::of("replay").words([run_id]).words([folder.display()]).0
+pub(crate) fn replay_command(run_id: &str, folder: &Path) -> String {
+    Line::new("replay").words([run_id]).words([folder.display()]).0
 }
 
 /// Finds the stored run whose id starts with `id`, and returns its folder and its row of `runs.csv`.

@@ -1,6 +1,6 @@
 //! The report of `folkmoot sensitivity --rules`.
 
-use super::number_format::{once, suffix, value};
+use super::number_format::{distinct, unit_suffix, value};
 use super::{invalid, json};
 use crate::error::Error;
 use crate::experiment::reform::{Reform, ReformRequest, Reforms, RuleEffect};
@@ -12,10 +12,16 @@ use folkmoot_base::format;
 use serde::Serialize;
 
 /// The metrics reported for every change. The first is the goal unless another is named: neither passing nor stopping everything reaches it.
-const OUTCOMES: [&str; 6] =
-    ["decision_quality", THEFT, HARM, "good_blocked_share", "delay_median_censored_days", "governance_hours_per_decision"];
-const THEFT: &str = "drained_share";
-const HARM: &str = "harm_passed_share";
+const DEFAULT_METRICS: [&str; 6] = [
+    "decision_quality",
+    THEFT_ID,
+    HARM_ID,
+    "good_blocked_share",
+    "delay_median_censored_days",
+    "governance_hours_per_decision",
+];
+const THEFT_ID: &str = "drained_share";
+const HARM_ID: &str = "harm_passed_share";
 
 /// Which rule of a scenario to change first, and what that gains and costs.
 #[derive(Serialize)]
@@ -42,7 +48,7 @@ impl<'a> RuleChangeReport<'a> {
     /// Reports what [`reforms`](crate::experiment::reform::reforms) returned for a request.
     pub fn new(request: &ReformRequest<'a>, found: Reforms) -> Self {
         let ReformRequest { scenario: Scenario { name, seed, .. }, metrics, replicates, .. } = *request;
-        let (text, metrics) = (advice(request, &found), metrics.iter().map(|metric| metric.id.as_str()).collect());
+        let (text, metrics) = (recommendation(request, &found), metrics.iter().map(|metric| metric.id.as_str()).collect());
         RuleChangeReport { scenario: name, seed: *seed, replicates, model_version: MODEL_VERSION, text, metrics, found }
     }
 }
@@ -52,18 +58,18 @@ impl<'a> RuleChangeReport<'a> {
 /// # Errors
 /// When neither higher nor lower values of the goal are better.
 pub fn rule_change_metrics(scenario: &Scenario, named: &[String]) -> Result<Vec<Column>, Error> {
-    let usual = OUTCOMES.into_iter().filter(|id| *id != THEFT || scenario.organisation.adversary.is_some());
-    let (ids, columns) = (once(named.iter().map(String::as_str).chain(usual)), Columns::of(scenario));
+    let usual = DEFAULT_METRICS.into_iter().filter(|id| *id != THEFT_ID || scenario.organisation.adversary.is_some());
+    let (ids, columns) = (distinct(named.iter().map(String::as_str).chain(usual)), Columns::of(scenario));
     let metrics: Vec<Column> = ids.iter().filter_map(|id| columns.all().find(|column| column.id == *id).cloned()).collect();
     if metrics[0].better == Better::Neither {
-        let hint = format!("name the goal first: `--metric {},{}`", OUTCOMES[0], ids[0]);
+        let hint = format!("name the goal first: `--metric {},{}`", DEFAULT_METRICS[0], ids[0]);
         return Err(invalid("the command line", &format!("`{}`", ids[0]), "a metric for which higher or lower is better", &hint));
     }
     Ok(metrics)
 }
 
 /// The change, what it gains and what it costs.
-fn advice(request: &ReformRequest, found: &Reforms) -> String {
+fn recommendation(request: &ReformRequest, found: &Reforms) -> String {
     let goal = metric_name(request, &request.metrics[0]);
     if found.screening.iter().all(|reform| reform.effects[0].is_none()) {
         let hint = "`folkmoot run` shows whether anything gets decided; `--metric` sets another goal, such as `backlog`.";
@@ -77,9 +83,9 @@ fn advice(request: &ReformRequest, found: &Reforms) -> String {
     };
     let [gains, costs] = [true, false].map(|is_gain| {
         let describe = |(metric, effect): (&Column, RuleEffect)| {
-            format!("{} ({})", metric_name(request, metric), from_to(metric.unit, effect))
+            format!("{} ({})", metric_name(request, metric), describe_shift(metric.unit, effect))
         };
-        effects(request, best).filter(|(_, effect)| effect.is_gain == Some(is_gain)).map(describe).collect::<Vec<String>>()
+        metric_effects(request, best).filter(|(_, effect)| effect.is_gain == Some(is_gain)).map(describe).collect::<Vec<String>>()
     });
     let costs = if costs.is_empty() {
         "is not significantly worse on any measured metric".to_owned()
@@ -105,18 +111,18 @@ fn advice(request: &ReformRequest, found: &Reforms) -> String {
     text
 }
 
-pub fn effects<'a>(request: &ReformRequest<'a>, reform: &'a Reform) -> impl Iterator<Item = (&'a Column, RuleEffect)> {
+pub fn metric_effects<'a>(request: &ReformRequest<'a>, reform: &'a Reform) -> impl Iterator<Item = (&'a Column, RuleEffect)> {
     request.metrics.iter().zip(&reform.effects).filter_map(|(metric, effect)| Some((metric, (*effect)?)))
 }
 
 /// Names a metric. `run` separates honest harm from theft; here they are one number.
 pub fn metric_name(request: &ReformRequest, metric: &Column) -> String {
-    let has_thefts = metric.id == HARM && request.scenario.organisation.adversary.is_some();
+    let has_thefts = metric.id == HARM_ID && request.scenario.organisation.adversary.is_some();
     name(&metric.id) + if has_thefts { ", thefts included" } else { "" }
 }
 
-pub fn from_to(unit: Unit, effect: RuleEffect) -> String {
-    format!("from {} to {}{}", format_value(unit, effect.before), format_value(unit, effect.after), suffix(unit))
+pub fn describe_shift(unit: Unit, effect: RuleEffect) -> String {
+    format!("from {} to {}{}", format_value(unit, effect.before), format_value(unit, effect.after), unit_suffix(unit))
 }
 
 /// A score moves in its third digit.

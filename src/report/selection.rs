@@ -1,6 +1,6 @@
 //! Resolves the metrics and axes that a user names to those of the result tables.
 
-use super::{invalid, number_format::once};
+use super::{invalid, number_format::distinct};
 use crate::error::Error;
 use crate::metrics::Better;
 use crate::plan::REPORTED;
@@ -12,16 +12,16 @@ use crate::tables::{Settings, Tables};
 ///
 /// # Errors
 /// When one is not there.
-pub fn metrics(tables: &Tables, asked: &[String]) -> Result<Vec<usize>, Error> {
+pub fn select_metrics(tables: &Tables, asked: &[String]) -> Result<Vec<usize>, Error> {
     if asked.iter().any(|id| id == "all") {
         return Ok((0..tables.metrics.len()).collect());
     }
-    let found = asked.iter().map(|id| metric(tables, "--metric", id)).collect::<Result<Vec<usize>, Error>>()?;
+    let found = asked.iter().map(|id| find_metric(tables, "--metric", id)).collect::<Result<Vec<usize>, Error>>()?;
     let known = |ids: &[&str]| ids.iter().filter_map(|id| tables.metric(id)).collect::<Vec<usize>>();
     let reported: Vec<&str> = tables.about.reported.iter().map(String::as_str).collect();
     let directed = || (0..tables.metrics.len()).filter(|&metric| tables.metrics[metric].better != Better::Neither).take(4);
     let any = || (0..tables.metrics.len()).take(4);
-    let choices = [once(found), known(&reported), known(&REPORTED), directed().collect(), any().collect()];
+    let choices = [distinct(found), known(&reported), known(&REPORTED), directed().collect(), any().collect()];
     let hint = "`folkmoot metrics` lists what can be measured";
     let found = choices.into_iter().find(|metrics| !metrics.is_empty());
     found.ok_or_else(|| invalid("runs.csv", "no column of numbers", "at least one metric", hint))
@@ -31,7 +31,7 @@ pub fn metrics(tables: &Tables, asked: &[String]) -> Result<Vec<usize>, Error> {
 ///
 /// # Errors
 /// When it is not there, with what may have been meant; and when it is a column of words, with the first of them.
-pub fn metric(tables: &Tables, place: &str, id: &str) -> Result<usize, Error> {
+pub fn find_metric(tables: &Tables, place: &str, id: &str) -> Result<usize, Error> {
     if let Some(metric) = tables.metric(id) {
         return Ok(metric);
     }
@@ -40,7 +40,7 @@ pub fn metric(tables: &Tables, place: &str, id: &str) -> Result<usize, Error> {
         tables.refuse_words(id)?;
     }
     let known: Vec<&str> = tables.metrics.iter().map(|metric| metric.id.as_str()).collect();
-    let hint = suggest(id, &known, "the header of `runs.csv` lists them; `folkmoot metrics` defines them");
+    let hint = suggest_similar(id, &known, "the header of `runs.csv` lists them; `folkmoot metrics` defines them");
     let found = if is_axis { format!("the axis `{id}`") } else { format!("`{id}`") };
     Err(invalid(place, &found, "a metric in the result tables", &hint))
 }
@@ -49,20 +49,20 @@ pub fn metric(tables: &Tables, place: &str, id: &str) -> Result<usize, Error> {
 ///
 /// # Errors
 /// When one is not there, or its name stands for several.
-pub fn axes(tables: &Tables, place: &str, asked: &[String]) -> Result<Vec<usize>, Error> {
+pub fn find_axes(tables: &Tables, place: &str, asked: &[String]) -> Result<Vec<usize>, Error> {
     let axis = |word: &String| tables.axis(word).ok_or_else(|| tables.no_axis(place, word));
-    Ok(once(asked.iter().map(axis).collect::<Result<Vec<usize>, Error>>()?))
+    Ok(distinct(asked.iter().map(axis).collect::<Result<Vec<usize>, Error>>()?))
 }
 
 /// Groups the runs by the named axes, or by all levers if none is named.
 ///
 /// # Errors
-/// As [`axes`] and [`Settings::of`].
-pub fn settings(tables: &Tables, by: &[String]) -> Result<Settings, Error> {
-    Settings::of(tables, &if by.is_empty() { tables.levers() } else { axes(tables, "--by", by)? })
+/// As [`find_axes`] and [`Settings::of`].
+pub fn group_settings(tables: &Tables, by: &[String]) -> Result<Settings, Error> {
+    Settings::of(tables, &if by.is_empty() { tables.levers() } else { find_axes(tables, "--by", by)? })
 }
 
 /// Returns a hint that names the most similar known id, or `otherwise` if none is similar.
-pub fn suggest(id: &str, known: &[&str], otherwise: &str) -> String {
+pub fn suggest_similar(id: &str, known: &[&str], otherwise: &str) -> String {
     nearest_or_all(id, known).filter(|hint| hint.starts_with("did")).unwrap_or_else(|| otherwise.to_owned())
 }

@@ -1,6 +1,6 @@
 //! The report of `folkmoot sensitivity` for a sweep.
 
-use super::number_format::{apart, value};
+use super::number_format::{difference_suffix, value};
 use super::{evidence::missing_values_warning, json};
 use crate::experiment::sensitivity::{Dependence, Sensitivity};
 use crate::metrics::Unit;
@@ -45,7 +45,7 @@ fn finding_json(answer: &Sensitivity, finding: &Dependence) -> Value {
     json!({
         "metric": finding.metric.id,
         "at": finding.at,
-        "text": sentence(answer, finding).trim_end(),
+        "text": describe_finding(answer, finding).trim_end(),
         "ranking": Value::from_iter(finding.ranking.iter().map(path)),
         "told": Value::from_iter(finding.ranking.iter().filter(|input| finding.told(**input).is_some()).map(path)),
         "together": Value::from_iter(finding.together.iter().map(|group| Value::from_iter(group.iter().map(path)))),
@@ -57,7 +57,7 @@ fn finding_json(answer: &Sensitivity, finding: &Dependence) -> Value {
 }
 
 /// States in one line which inputs a metric depends on.
-pub fn sentence(answer: &Sensitivity, finding: &Dependence) -> String {
+pub fn describe_finding(answer: &Sensitivity, finding: &Dependence) -> String {
     let significant: Vec<(usize, &Estimate)> =
         finding.ranking.iter().filter_map(|&input| Some((input, finding.told(input)?))).collect();
     let (n, id, at) = (answer.inputs.len(), &finding.metric.id, setting_clause(finding));
@@ -130,17 +130,19 @@ pub fn finding_warnings(answer: &Sensitivity, finding: &Dependence) -> Vec<Strin
 fn effect_size(finding: &Dependence, estimate: &Estimate) -> String {
     let unit = finding.unit();
     match estimate.measure {
-        Measure::MuStar => format!("{}{} over its range{}", value(unit, estimate.value), apart(unit), interval(unit, estimate)),
-        Measure::TotalOrder => {
-            format!("{} % of the variance{}", value(Unit::Share, estimate.value), interval(Unit::Share, estimate))
+        Measure::MuStar => {
+            format!("{}{} over its range{}", value(unit, estimate.value), difference_suffix(unit), interval_text(unit, estimate))
         }
-        Measure::Pawn => format!("{} of 1 by PAWN{}", value(Unit::Score, estimate.value), interval(Unit::Score, estimate)),
-        _ => format!("rank correlation {}{}", value(Unit::Score, estimate.value), interval(Unit::Score, estimate)),
+        Measure::TotalOrder => {
+            format!("{} % of the variance{}", value(Unit::Share, estimate.value), interval_text(Unit::Share, estimate))
+        }
+        Measure::Pawn => format!("{} of 1 by PAWN{}", value(Unit::Score, estimate.value), interval_text(Unit::Score, estimate)),
+        _ => format!("rank correlation {}{}", value(Unit::Score, estimate.value), interval_text(Unit::Score, estimate)),
     }
 }
 
 /// Formats the interval of an estimate, with a space before it.
-pub fn interval(unit: Unit, estimate: &Estimate) -> String {
+pub fn interval_text(unit: Unit, estimate: &Estimate) -> String {
     let shown = |(low, high)| format!(" ({} to {})", value(unit, low), value(unit, high));
     estimate.interval.map_or_else(String::new, shown)
 }

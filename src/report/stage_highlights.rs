@@ -24,7 +24,7 @@ enum Priority {
 pub fn highlights(scenario: &Scenario, stages: &[StageTotals]) -> Option<String> {
     let runs = stages.first().map(|totals| totals.runs).filter(|runs| *runs > 0)?;
     let describe = |(stage, totals): (&Stage, &StageTotals)| {
-        let (priority, size, words) = remark(scenario, stage, totals)?;
+        let (priority, size, words) = stage_remark(scenario, stage, totals)?;
         let revises = [stage.on_pass, stage.on_block, stage.on_lapse].iter().any(|next| matches!(next, Next::Revise { .. }));
         let words = match words.contains(" proposals ") {
             true if revises => words.replace(" proposals ", " drafts ") + " (each revision of a proposal is another draft)",
@@ -72,9 +72,9 @@ pub fn stages_with_totals<'a>(
 }
 
 /// Returns the remark on a stage, with the number of proposals that it concerns.
-fn remark(scenario: &Scenario, stage: &Stage, totals: &StageTotals) -> Option<(Priority, u64, String)> {
+fn stage_remark(scenario: &Scenario, stage: &Stage, totals: &StageTotals) -> Option<(Priority, u64, String)> {
     let counts = &totals.counts;
-    if let Some((size, words)) = obstacle(scenario, stage, totals) {
+    if let Some((size, words)) = main_obstacle(scenario, stage, totals) {
         return Some((Priority::Obstacle, size, words));
     }
     let [harmful, good] = harmful_and_good_ended(counts);
@@ -96,7 +96,7 @@ fn remark(scenario: &Scenario, stage: &Stage, totals: &StageTotals) -> Option<(P
 }
 
 /// Returns the cause that stopped most proposals and their number, if their share is notable.
-fn obstacle(scenario: &Scenario, stage: &Stage, totals: &StageTotals) -> Option<(u64, String)> {
+fn main_obstacle(scenario: &Scenario, stage: &Stage, totals: &StageTotals) -> Option<(u64, String)> {
     let counts = &totals.counts;
     let StageCounts { came_in, passed, lapsed, open, queued, missed_quorum, missed_majority, expired, stopped_good, .. } =
         *counts;

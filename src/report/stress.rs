@@ -58,7 +58,7 @@ pub fn search(
     let attacks = stress::holes(lab, scenario, terms)?;
     on_attacks(&attacks, lab.n_runs());
     let remedies = if test_changes { stress::remedies(lab, scenario, terms, &attacks)? } else { None };
-    Ok(report(lab.n_runs(), scenario, terms.clone(), Attacks { attacks, bounds: stress::bounds(scenario), remedies }))
+    Ok(build_report(lab.n_runs(), scenario, terms.clone(), Attacks { attacks, bounds: stress::bounds(scenario), remedies }))
 }
 
 /// Tests each limit of `gate` against the attack plan that exceeds it most often.
@@ -67,9 +67,9 @@ pub fn search(
 /// If `lab` is stopped or fails.
 pub fn check_limits(lab: &mut Lab, scenario: &Scenario, terms: &Terms, gate: &Gate) -> Result<StressReport<Limits>, Halt> {
     let limits = gate.limits.iter().map(|limit| limit.check(lab, scenario, terms)).collect::<Result<_, _>>()?;
-    Ok(report(lab.n_runs(), scenario, terms.clone(), Limits { limits }))
+    Ok(build_report(lab.n_runs(), scenario, terms.clone(), Limits { limits }))
 }
 
-fn report<F>(runs: u64, scenario: &Scenario, terms: Terms, findings: F) -> StressReport<F> {
+fn build_report<F>(runs: u64, scenario: &Scenario, terms: Terms, findings: F) -> StressReport<F> {
     StressReport { scenario: scenario.name.clone(), seed: scenario.seed, model_version: MODEL_VERSION, terms, runs, findings }
 }

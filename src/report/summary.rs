@@ -1,6 +1,6 @@
 //! The report of `folkmoot summarize`.
 
-use super::evidence::{Evidence, warning};
+use super::evidence::{Evidence, coverage_warning};
 use super::json::{self, merge};
 use super::{invalid, selection};
 use crate::error::Error;
@@ -30,13 +30,13 @@ impl<'a> SummaryReport<'a> {
     /// # Errors
     /// When an axis, a metric or the baseline does not exist, or the tables cannot be read.
     pub fn new(tables: &'a Tables, metrics: &[String], by: &[String], baseline: &[String], zone: f64) -> Result<Self, Error> {
-        let settings = selection::settings(tables, by)?;
+        let settings = selection::group_settings(tables, by)?;
         let chosen = match baseline {
             [] => experiment_baseline(tables, &settings)?,
             parts => Some(find_baseline(tables, &settings, parts)?),
         };
         let question = Question { baseline: chosen.unwrap_or(0), zone };
-        let metrics = selection::metrics(tables, metrics)?;
+        let metrics = selection::select_metrics(tables, metrics)?;
         let answers = answer_each(tables, &settings, &metrics, question)?;
         Ok(SummaryReport { tables, settings, question, has_chosen_baseline: chosen.is_some(), answers })
     }
@@ -122,7 +122,7 @@ impl Serialize for SummaryReport<'_> {
             "worlds": settings.n_worlds,
             "baseline": axes(question.baseline),
             "zone": question.zone,
-            "warnings": Value::from_iter(answers.iter().filter_map(|answer| warning(&self.evidence(answer)))),
+            "warnings": Value::from_iter(answers.iter().filter_map(|answer| coverage_warning(&self.evidence(answer)))),
             "settings": Value::from_iter((0..settings.len()).map(setting_json)),
         });
         object.serialize(serializer)

@@ -1,7 +1,7 @@
 //! The report of `folkmoot sensitivity` for a scenario.
 
 use super::json;
-use super::number_format::{apart, value};
+use super::number_format::{difference_suffix, value};
 use crate::experiment::tornado::{Outcome, Swing, SwingEnd, Tornado, TornadoRequest};
 use crate::metrics::Unit;
 use crate::runs::MODEL_VERSION;
@@ -31,7 +31,7 @@ impl Serialize for TornadoReport<'_> {
             json!({ "input": input.path, "value": input.shown(), "set": input.by_author, "told": bar.told(), "ends": ends })
         };
         let answers = self.found.outcomes.iter().map(|outcome| {
-            let (text, bars) = (sentence(self, outcome), Value::from_iter(outcome.bars.iter().map(bar)));
+            let (text, bars) = (describe_finding(self, outcome), Value::from_iter(outcome.bars.iter().map(bar)));
             json!({ "metric": outcome.metric.id, "as_it_is": outcome.base, "text": text.trim_end(), "inputs": bars })
         });
         let object = json!({
@@ -49,7 +49,7 @@ impl Serialize for TornadoReport<'_> {
 }
 
 /// States in one line which parameters a metric depends on most.
-pub fn sentence(report: &TornadoReport, outcome: &Outcome) -> String {
+pub fn describe_finding(report: &TornadoReport, outcome: &Outcome) -> String {
     let id = &outcome.metric.id;
     let significant: Vec<&Swing> = outcome.bars.iter().filter(|bar| bar.told()).collect();
     let Some((first, rest)) = significant.split_first() else {
@@ -57,14 +57,17 @@ pub fn sentence(report: &TornadoReport, outcome: &Outcome) -> String {
     };
     let name = |bar: &&Swing| report.request.assumptions[bar.assumption].path.clone();
     let unit = outcome.metric.unit;
-    let ends: Vec<String> =
-        first.ends.iter().map(|end| format!("{}{} at {}", signed(unit, end.paired.difference), apart(unit), end.to)).collect();
+    let ends: Vec<String> = first
+        .ends
+        .iter()
+        .map(|end| format!("{}{} at {}", signed_value(unit, end.paired.difference), difference_suffix(unit), end.to))
+        .collect();
     let then: Vec<String> = rest.iter().take(2).map(name).collect();
     let then = if then.is_empty() { String::new() } else { format!("; then on {}", then.join(" and ")) };
     format!("{id} depends most on {}: {}{then}\n", name(first), ends.join(", "))
 }
 
 /// Formats a difference with its sign.
-pub fn signed(unit: Unit, number: f64) -> String {
+pub fn signed_value(unit: Unit, number: f64) -> String {
     format::signed(&value(unit, number))
 }

@@ -39,12 +39,12 @@ impl Variant {
 
     /// Returns the command that traces a proposal.
     pub(crate) fn trace(&self, replicate: u64, proposal: &str) -> String {
-        self.line("trace").option("--replicate", [replicate]).option("--proposal", [proposal]).0
+        self.command_line("trace").option("--replicate", [replicate]).option("--proposal", [proposal]).0
     }
 
     /// Returns the command that runs this rule set.
     pub(crate) fn run(&self, replicates: u64) -> String {
-        self.line("run").option("--replicates", [replicates]).0
+        self.command_line("run").option("--replicates", [replicates]).0
     }
 
     /// Returns the name for readers: the version's name, the title of the scenario, or the name of its file.
@@ -64,7 +64,7 @@ impl Variant {
     /// Lists the settings that differ from another rule set, or counts them if there are many.
     pub(crate) fn changed(&self, other: &Variant) -> String {
         const MAX_LISTED: usize = 3;
-        let [own, other] = [self, other].map(|variant| settings(&variant.scenario));
+        let [own, other] = [self, other].map(|variant| settings_by_path(&variant.scenario));
         let gone = other.keys().filter(|path| !own.contains_key(*path)).map(|path| (path.as_str(), "none"));
         let set = own.iter().filter(|(path, value)| other.get(*path) != Some(value));
         let all: Vec<(&str, &str)> = set.map(|(path, value)| (path.as_str(), value.as_str())).chain(gone).collect();
@@ -77,13 +77,13 @@ impl Variant {
         listed.collect::<Vec<String>>().join(", ")
     }
 
-    fn line(&self, verb: &str) -> Line {
-        Line::of(verb).words([self.path.display()]).sets(&self.edits).option("--seed", [self.scenario.seed])
+    fn command_line(&self, verb: &str) -> Line {
+        Line::new(verb).words([self.path.display()]).sets(&self.edits).option("--seed", [self.scenario.seed])
     }
 }
 
 /// Returns every setting of the organisation, by dotted path.
-fn settings(scenario: &Scenario) -> BTreeMap<String, String> {
+fn settings_by_path(scenario: &Scenario) -> BTreeMap<String, String> {
     let mut all = BTreeMap::new();
     let whole: Table = scenario.resolved.parse().expect("what was read can be read");
     for (key, value) in whole.iter().filter(|(key, _)| !DESCRIPTIVE_KEYS.contains(&key.as_str())) {

@@ -1,6 +1,6 @@
 //! Report of `folkmoot verify`: whether a result folder matches its manifest and its scenario.
 
-use super::replay::command;
+use super::replay::replay_command;
 use crate::error::Error;
 use crate::experiment::verify::{Difference, Files, Verification, VerifyRequest, verify};
 use crate::runs::MODEL_VERSION;
@@ -53,7 +53,8 @@ impl VerifyReport {
     /// If a file is missing or unreadable.
     pub fn new(request: &VerifyRequest, stop: &AtomicBool) -> Result<Option<Self>, Error> {
         let origin = request.origin;
-        let row = |difference: Difference| DifferingRow { replay: command(&difference.run_id, &origin.folder), difference };
+        let row =
+            |difference: Difference| DifferingRow { replay: replay_command(&difference.run_id, &origin.folder), difference };
         Ok(verify(request, stop)?.map(|Verification { files, rows, sampled, left_out, differing }| VerifyReport {
             folder: origin.folder.display().to_string(),
             name: origin.manifest.name.clone(),

@@ -4,7 +4,7 @@ use crate::cli::trace_text::wrapped_after;
 use clap::Command;
 
 /// Headings, each with its commands in the order of the listing.
-const GROUPS: [(&str, &[&str]); 5] = [
+const COMMAND_GROUPS: [(&str, &[&str]); 5] = [
     ("Write a scenario", &["new", "rules", "check", "explain"]),
     ("Run simulations", &["run", "compare", "stress", "trace", "sweep", "merge"]),
     ("Analyse", &["power", "brief", "summarize", "sensitivity", "discover", "plot", "metrics"]),
@@ -13,7 +13,7 @@ const GROUPS: [(&str, &[&str]); 5] = [
 ];
 
 /// Replaces clap's flat list of commands, which cannot have headings, with one list per group.
-pub fn grouped(program: Command) -> Command {
+pub fn group_commands(program: Command) -> Command {
     let style = *program.get_styles().get_header();
     let heading = |text: &str| format!("{}{text}:{}\n", style.render(), style.render_reset());
     let width = program.get_subcommands().map(|command| command.get_name().len()).max().unwrap_or(0);
@@ -21,7 +21,7 @@ pub fn grouped(program: Command) -> Command {
         let about = program.find_subcommand(name).and_then(Command::get_about).map(ToString::to_string).unwrap_or_default();
         wrapped_after(&format!("  {name:width$}  "), &about, &" ".repeat(width + 4))
     };
-    let groups = GROUPS.map(|(title, names)| heading(title) + &names.iter().map(entry).collect::<String>());
+    let groups = COMMAND_GROUPS.map(|(title, names)| heading(title) + &names.iter().map(entry).collect::<String>());
     let listing = groups.join("\n") + "\n`folkmoot help COMMAND` shows the options and examples of a command.";
     let template =
         ["{about-with-newline}\n{usage-heading} {usage}\n\n{before-help}", &heading("Options"), "{options}{after-help}"];
@@ -37,7 +37,7 @@ mod tests {
     fn every_command_is_in_exactly_one_group() {
         let program = crate::cli::CommandLine::command();
         let mut commands: Vec<&str> = program.get_subcommands().map(Command::get_name).collect();
-        let mut listed: Vec<&str> = GROUPS.iter().flat_map(|(_, names)| names.iter().copied()).collect();
+        let mut listed: Vec<&str> = COMMAND_GROUPS.iter().flat_map(|(_, names)| names.iter().copied()).collect();
         commands.sort_unstable();
         listed.sort_unstable();
         assert_eq!(listed, commands);

@@ -5,7 +5,7 @@
 use crate::export::Plots;
 use std::sync::OnceLock;
 
-static CHOSEN: OnceLock<PlotsArg> = OnceLock::new();
+static CHOSEN_PLOTS: OnceLock<PlotsArg> = OnceLock::new();
 
 /// The value of `--plots`.
 #[derive(Clone, Copy, Debug, Default, clap::ValueEnum)]
@@ -28,15 +28,15 @@ pub struct PlotsArgs {
 }
 
 /// Records the choice in the arguments of a subcommand, if it has the option.
-pub fn choose(args: &clap::ArgMatches) {
+pub fn record_choice(args: &clap::ArgMatches) {
     if let Ok(Some(plots)) = args.try_get_one::<PlotsArg>("plots") {
-        CHOSEN.get_or_init(|| *plots);
+        CHOSEN_PLOTS.get_or_init(|| *plots);
     }
 }
 
 /// The plot files to write: none in a build without the feature `plots`.
-pub fn chosen() -> Plots {
-    match CHOSEN.get().copied().unwrap_or_default() {
+pub fn chosen_plots() -> Plots {
+    match CHOSEN_PLOTS.get().copied().unwrap_or_default() {
         PlotsArg::Svg if cfg!(feature = "plots") => Plots::Svg,
         PlotsArg::All if cfg!(feature = "plots") => Plots::All,
         _ => Plots::None,

@@ -9,7 +9,7 @@ use crate::text::quoted;
 use std::path::{Path, PathBuf};
 
 /// Where results of this name lie if nobody says otherwise: what pictures call their folder, wherever it is.
-pub fn usual_folder(name: &str) -> String {
+pub fn default_folder(name: &str) -> String {
     format!("output/{name}")
 }
 
@@ -17,7 +17,7 @@ pub fn usual_folder(name: &str) -> String {
 ///
 /// # Errors
 /// As [`Tables::open`].
-pub fn open(folder: &Path, worlds: &[String]) -> Result<Tables, Failure> {
+pub fn open_tables(folder: &Path, worlds: &[String]) -> Result<Tables, Failure> {
     let tables = Tables::open(folder, worlds)?;
     if let Some(manifest) = Manifest::read(folder)?.filter(|manifest| !manifest.is_current_model()) {
         let (model, read, asked) = (manifest.describe_model(), tables.n_rows(), manifest.asked());
@@ -41,7 +41,7 @@ pub fn warn_of_changed(folder: &Path, tables: &Tables) {
 
 /// Leaves files that are made from results beside them, and tells which, and which had been there. An answer does not wait for them:
 /// where they cannot be written, that is said too. Gives whether they could.
-pub fn write<N: AsRef<str>>(folder: &Path, files: &[(N, Vec<u8>)], force: bool) -> bool {
+pub fn write_derived<N: AsRef<str>>(folder: &Path, files: &[(N, Vec<u8>)], force: bool) -> bool {
     let Some(Delivery { written, kept, .. }) = write_quietly(folder, files, force) else { return false };
     let list = |paths: &[PathBuf]| paths.iter().map(|path| path.display().to_string()).collect::<Vec<String>>().join(", ");
     if !written.is_empty() {
@@ -64,7 +64,7 @@ pub fn write_quietly<N: AsRef<str>>(folder: &Path, files: &[(N, Vec<u8>)], force
         let hint = format!("`cp -r {} COPY` makes a writable copy", quoted(&folder.to_string_lossy()));
         messages::say(&format!("warning: no tables or plots were written into {} ({why}); {hint}", folder.display()));
     };
-    leave(folder, files, force).map_err(warn).ok().inspect(|delivery| say_aside(&delivery.aside))
+    leave(folder, files, force).map_err(warn).ok().inspect(|delivery| report_set_aside(&delivery.aside))
 }
 
 /// Refuses a folder with results before anything runs, and one with a beginning that nobody asked to go on with.
@@ -72,7 +72,7 @@ pub fn write_quietly<N: AsRef<str>>(folder: &Path, files: &[(N, Vec<u8>)], force
 /// # Errors
 /// When a run or a sweep has its results there, and when one of the files is there and neither `--force` nor, for a beginning,
 /// `--resume` is given.
-pub fn refuse_taken(
+pub fn ensure_unused(
     folder: &Path,
     (checkpoint, noun): (&str, &str),
     files: &[&str],
@@ -91,7 +91,7 @@ pub fn refuse_taken(
 }
 
 /// Says where files of somebody else are now.
-pub fn say_aside(paths: &[PathBuf]) {
+pub fn report_set_aside(paths: &[PathBuf]) {
     for path in paths {
         messages::say(&format!(
             "kept: {}, a file that was in the way and that Folkmoot did not write in this form",
@@ -101,10 +101,10 @@ pub fn say_aside(paths: &[PathBuf]) {
 }
 
 /// A picture as files: SVG, and PNG unless `--plots svg` is given. No answer waits for it: why it cannot be drawn is only said.
-pub fn picture(stem: &str, drawn: Result<Drawing, Error>) -> Vec<(String, Vec<u8>)> {
+pub fn plot_files(stem: &str, drawn: Result<Drawing, Error>) -> Vec<(String, Vec<u8>)> {
     let files = drawn.and_then(|drawing| {
         // An empty file removes the one from an earlier run.
-        let png = if plot_option::chosen() == Plots::All { drawing.png()? } else { Vec::new() };
+        let png = if plot_option::chosen_plots() == Plots::All { drawing.png()? } else { Vec::new() };
         Ok(vec![(format!("{stem}.svg"), drawing.svg()), (format!("{stem}.png"), png)])
     });
     files.unwrap_or_else(|error| {

@@ -16,7 +16,7 @@ pub use crate::cli::signals::STOP;
 
 /// Threads as asked for; else as many as Slurm gave the task, which nothing else may hold it to; else one per core. More than there are
 /// cores would wait for each other.
-pub fn threads(asked: Option<NonZeroUsize>) -> usize {
+pub fn thread_count(asked: Option<NonZeroUsize>) -> usize {
     let cores = std::thread::available_parallelism().ok();
     let given_by_slurm = || environment_variable("SLURM_CPUS_PER_TASK")?.to_str()?.parse().ok();
     let threads = asked.or_else(given_by_slurm).or(cores).map_or(1, usize::from);
@@ -75,11 +75,11 @@ impl FolderArgs {
             FormatArg::Parquet => Format::Parquet,
         };
         How {
-            threads: threads(None),
+            threads: thread_count(None),
             format,
             raw: self.series == SeriesArg::Raw,
             mode,
-            plots: plot_option::chosen(),
+            plots: plot_option::chosen_plots(),
             ..How::plainly(command, out)
         }
     }
@@ -92,41 +92,41 @@ pub struct WorkArgs {
     #[arg(long, value_name = "T")]
     pub threads: Option<NonZeroUsize>,
     /// Time limit per run; a run that exceeds it gets a row without values [default: no limit]
-    #[arg(long, value_name = "SECONDS", value_parser = seconds)]
+    #[arg(long, value_name = "SECONDS", value_parser = parse_seconds)]
     pub time_limit: Option<Duration>,
     #[command(flatten)]
-    pub filling: FolderArgs,
+    pub folder_options: FolderArgs,
 }
 
 impl WorkArgs {
     /// All that it says.
     pub fn how<'a>(&self, command: &'a str, out: &'a Path) -> How<'a> {
-        How { threads: threads(self.threads), limit: self.time_limit, ..self.filling.how(command, out) }
+        How { threads: thread_count(self.threads), limit: self.time_limit, ..self.folder_options.how(command, out) }
     }
 }
 
 /// Installs the signal handlers, and silences panics in runs: their messages are reported at the end, not inside the progress bar.
-pub fn begin() {
-    crate::cli::signals::listen();
+pub fn install_handlers() {
+    crate::cli::signals::install_handlers();
     let usual = std::panic::take_hook();
     std::panic::set_hook(Box::new(move |info| {
-        if !QUIET.load(Ordering::Relaxed) && std::thread::current().name() != Some("replicate") {
+        if !IS_CATCHING_PANIC.load(Ordering::Relaxed) && std::thread::current().name() != Some("replicate") {
             usual(info);
         }
     }));
 }
 
 /// Whether a panic would be an answer.
-static QUIET: AtomicBool = AtomicBool::new(false);
+static IS_CATCHING_PANIC: AtomicBool = AtomicBool::new(false);
 
 /// Does a piece of a run on this thread.
 ///
 /// # Errors
 /// What the panic said, if it broke an invariant.
-pub fn quietly<T>(piece: impl FnOnce() -> T) -> Result<T, String> {
-    QUIET.store(true, Ordering::Relaxed);
+pub fn catch_panic<T>(piece: impl FnOnce() -> T) -> Result<T, String> {
+    IS_CATCHING_PANIC.store(true, Ordering::Relaxed);
     let done = std::panic::catch_unwind(std::panic::AssertUnwindSafe(piece));
-    QUIET.store(false, Ordering::Relaxed);
+    IS_CATCHING_PANIC.store(false, Ordering::Relaxed);
     done.map_err(|payload| crate::runs::said(payload.as_ref()))
 }
 
@@ -135,10 +135,10 @@ pub fn quietly<T>(piece: impl FnOnce() -> T) -> Result<T, String> {
 /// # Errors
 /// When the sweep fails or is interrupted; `hint` then says how to continue.
 pub fn run_sweep(request: &SweepRequest, hint: &str) -> Result<(SweepResults, bool), Failure> {
-    begin();
+    install_handlers();
     let total = request.plan.runs(request.shard);
     let mut bar = Bar::new(total);
-    let ended = sweep(request, &STOP, &mut |progress| bar.see(progress));
+    let ended = sweep(request, &STOP, &mut |progress| bar.update(progress));
     bar.end(|point| request.plan.points[point].id.clone(), request.how.out);
     match ended? {
         Conclusion::Finished(finished) => Ok((finished, false)),
@@ -148,7 +148,7 @@ pub fn run_sweep(request: &SweepRequest, hint: &str) -> Result<(SweepResults, bo
 }
 
 /// How to go on after an interruption.
-pub fn way_on(force: bool) -> String {
+pub fn resume_hint(force: bool) -> String {
     format!("to continue, repeat the command with `--resume`{}", if force { " instead of `--force`" } else { "" })
 }
 
@@ -158,7 +158,7 @@ pub fn interrupted(there: u64, of: &str, out: &Path, hint: &str) -> Failure {
 }
 
 /// The same where nothing is kept.
-pub fn gone() -> Failure {
+pub fn nothing_written() -> Failure {
     Failure::interrupted("interrupted; nothing was written")
 }
 
@@ -166,7 +166,7 @@ pub fn gone() -> Failure {
 ///
 /// # Errors
 /// When the machine did not take them, which is told at last.
-pub fn complete(out: &Path, was_there: bool, runs: &Counts, undrawn: Option<Error>) -> Result<ExitCode, Failure> {
+pub fn report_completion(out: &Path, was_there: bool, runs: &Counts, undrawn: Option<Error>) -> Result<ExitCode, Failure> {
     messages::say(&format!("{}: {}", if was_there { "already complete, nothing to do" } else { "results" }, out.display()));
     match undrawn {
         None => {}
@@ -185,7 +185,7 @@ pub fn complete(out: &Path, was_there: bool, runs: &Counts, undrawn: Option<Erro
 ///
 /// # Errors
 /// In words, when it is no length of time.
-pub fn seconds(text: &str) -> Result<Duration, String> {
+pub fn parse_seconds(text: &str) -> Result<Duration, String> {
     let seconds = text.parse::<f64>().ok().filter(|seconds| *seconds > 0.0);
     let limit = seconds.and_then(|seconds| Duration::try_from_secs_f64(seconds).ok());
     limit.ok_or_else(|| "expected seconds above 0, such as `30`".to_owned())

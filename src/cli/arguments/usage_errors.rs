@@ -38,13 +38,15 @@ pub fn failure(error: &clap::Error, verb: Option<&str>) -> Failure {
             let hint = "put a value that contains spaces in quotes, as in `--set 'horizon=2 years'`";
             line(&format!("`{argument}`"), "no more arguments", hint)
         }
-        ErrorKind::MissingRequiredArgument => line("none", &format!("`{argument}`"), &usage(&part(ContextKind::Usage), help)),
+        ErrorKind::MissingRequiredArgument => {
+            line("none", &format!("`{argument}`"), &usage_hint(&part(ContextKind::Usage), help))
+        }
         ErrorKind::ArgumentConflict => {
             let other = part(ContextKind::PriorArg).unwrap_or_else(|| "another option".to_owned());
             let found = if other == argument { "it twice".to_owned() } else { format!("it together with `{other}`") };
             Failure::wrong(&argument, &found, &format!("`{argument}` on its own"), "remove one of the two")
         }
-        ErrorKind::InvalidValue | ErrorKind::ValueValidation | ErrorKind::TooManyValues => value(error, &argument, help),
+        ErrorKind::InvalidValue | ErrorKind::ValueValidation | ErrorKind::TooManyValues => invalid_value(error, &argument, help),
         _ => {
             let text = error.to_string();
             line(text.lines().next().unwrap_or_default().trim_start_matches("error: "), "a valid command line", &help)
@@ -68,7 +70,7 @@ fn unknown_command(word: &str) -> Failure {
 }
 
 /// A value that an option does not take.
-fn value(error: &clap::Error, argument: &str, help: String) -> Failure {
+fn invalid_value(error: &clap::Error, argument: &str, help: String) -> Failure {
     let found = context_text(error, ContextKind::InvalidValue).map_or_else(|| "none".to_owned(), |value| format!("`{value}`"));
     let source = std::error::Error::source(error).map(ToString::to_string).unwrap_or_default();
     let expected = match (context_text(error, ContextKind::ValidValue), source.strip_prefix("expected ")) {
@@ -90,7 +92,7 @@ fn describe_range(range: &str) -> String {
     }
 }
 
-fn usage(usage: &Option<String>, otherwise: String) -> String {
+fn usage_hint(usage: &Option<String>, otherwise: String) -> String {
     let line = usage.as_ref().and_then(|text| text.lines().find_map(|line| line.trim().strip_prefix("Usage: ")));
     line.map_or(otherwise, |line| format!("write `{line}`"))
 }

@@ -1,6 +1,6 @@
 //! The arguments that name the rule sets to compare: several files, or versions of one.
 
-use crate::cli::number_format::once;
+use crate::cli::number_format::distinct;
 use crate::cli::scenario::{self, Edit};
 use crate::cli::{Failure, messages};
 use crate::folder::Manifest;
@@ -50,8 +50,8 @@ pub struct Files {
 ///
 /// # Errors
 /// Fewer than two, and what is wrong with a scenario.
-pub fn all(files: &Files, sets: &[Edit], mut seed: Option<u64>) -> Result<Vec<Variant>, Failure> {
-    let names = names(files, sets)?;
+pub fn load_all(files: &Files, sets: &[Edit], mut seed: Option<u64>) -> Result<Vec<Variant>, Failure> {
+    let names = variant_sources(files, sets)?;
     for folder in files.scenarios.iter().filter(|path| path.is_dir()) {
         if let Some(manifest) = Manifest::read(folder).ok().flatten().filter(|manifest| !manifest.is_current_model()) {
             let (folder, model) = (folder.display(), manifest.describe_model());
@@ -77,12 +77,12 @@ pub fn all(files: &Files, sets: &[Edit], mut seed: Option<u64>) -> Result<Vec<Va
 }
 
 /// Label, file and edits of each. A result folder stands for the scenario that it is of.
-fn names(files: &Files, sets: &[Edit]) -> Result<Vec<(String, PathBuf, Vec<Edit>)>, Failure> {
+fn variant_sources(files: &Files, sets: &[Edit]) -> Result<Vec<(String, PathBuf, Vec<Edit>)>, Failure> {
     let stem = |path: &Path| path.file_stem().unwrap_or_default().to_string_lossy().into_owned();
     let file = |path: &PathBuf| if path.is_dir() { path.join("scenario.toml") } else { path.clone() };
     let mut names: Vec<(String, PathBuf, Vec<Edit>)> =
         files.scenarios.iter().map(|path| (stem(path), file(path), sets.to_vec())).collect();
-    for name in once(files.with.iter().map(|with| &with.name)) {
+    for name in distinct(files.with.iter().map(|with| &with.name)) {
         let own = files.with.iter().filter(|with| with.name == *name).map(|with| &with.edit);
         names.push((name.clone(), names[0].1.clone(), sets.iter().chain(own).cloned().collect()));
     }

@@ -11,15 +11,15 @@ use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 /// Names the one browser to use, or `none`.
-pub const BROWSER: &str = "FOLKMOOT_BROWSER";
+pub const BROWSER_VARIABLE: &str = "FOLKMOOT_BROWSER";
 
 /// Gives the time limit of one call of the browser, in seconds.
-const TIMEOUT: &str = "FOLKMOOT_BROWSER_TIMEOUT";
+const TIMEOUT_VARIABLE: &str = "FOLKMOOT_BROWSER_TIMEOUT";
 
 const DEFAULT_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// Programs that are looked for on the `PATH`.
-const ON_PATH: [&str; 7] =
+const BROWSER_NAMES: [&str; 7] =
     ["chromium", "chromium-browser", "google-chrome", "google-chrome-stable", "chrome", "microsoft-edge", "msedge"];
 
 /// The browsers to try, in order.
@@ -33,7 +33,7 @@ pub struct Browsers {
 
 /// Why a call of a browser gave no file.
 #[derive(Debug, thiserror::Error)]
-pub enum Fault {
+pub enum BrowserError {
     /// It could not be started.
     #[error("could not be started: {0}")]
     NotStarted(io::Error),
@@ -41,7 +41,7 @@ pub enum Fault {
     #[error("failed ({0})")]
     Failed(ExitStatus),
     /// It was killed after this time.
-    #[error("did not finish within {} s ({TIMEOUT} sets the limit)", .0.as_secs_f64())]
+    #[error("did not finish within {} s ({TIMEOUT_VARIABLE} sets the limit)", .0.as_secs_f64())]
     TimedOut(Duration),
     /// It ended without an error and without writing the file.
     #[error("wrote no file")]
@@ -57,16 +57,19 @@ impl Browsers {
     /// # Errors
     /// When the time limit is not a positive number.
     pub fn from_environment() -> Result<Browsers, Failure> {
-        let timeout = environment_variable(TIMEOUT).map_or(Ok(DEFAULT_TIMEOUT), |text| {
+        let timeout = environment_variable(TIMEOUT_VARIABLE).map_or(Ok(DEFAULT_TIMEOUT), |text| {
             let text = text.to_string_lossy();
-            let wrong = |_| Failure::wrong(TIMEOUT, &format!("`{text}`"), "seconds above 0", "write a number such as `30`");
-            crate::cli::run_options::seconds(&text).map_err(wrong)
+            let wrong =
+                |_| Failure::wrong(TIMEOUT_VARIABLE, &format!("`{text}`"), "seconds above 0", "write a number such as `30`");
+            crate::cli::run_options::parse_seconds(&text).map_err(wrong)
         })?;
-        let chosen = environment_variable(BROWSER);
+        let chosen = environment_variable(BROWSER_VARIABLE);
         let programs = match &chosen {
             Some(program) if program == "none" => Vec::new(),
             Some(program) => vec![program.into()],
-            None => [ON_PATH.map(PathBuf::from).to_vec(), installed(std::env::consts::OS, environment_variable)].concat(),
+            None => {
+                [BROWSER_NAMES.map(PathBuf::from).to_vec(), install_paths(std::env::consts::OS, environment_variable)].concat()
+            }
         };
         Ok(Browsers { programs, is_chosen: chosen.is_some(), timeout })
     }
@@ -75,19 +78,19 @@ impl Browsers {
     ///
     /// # Errors
     /// When it does not start, fails, exceeds the time limit or is interrupted. It is no longer running then.
-    pub fn run(&self, program: &Path, args: &[OsString]) -> Result<(), Fault> {
+    pub fn run(&self, program: &Path, args: &[OsString]) -> Result<(), BrowserError> {
         let mut command = Command::new(program);
         command.args(common_flags(is_root())).args(args).stdin(Stdio::null()).stdout(Stdio::null()).stderr(Stdio::null());
         // A browser is often a script that starts several processes: they share a group, so that all of them can be killed.
         #[cfg(unix)]
         std::os::unix::process::CommandExt::process_group(&mut command, 0);
-        let (mut child, clock) = (command.spawn().map_err(Fault::NotStarted)?, Stopwatch::start());
+        let (mut child, clock) = (command.spawn().map_err(BrowserError::NotStarted)?, Stopwatch::start());
         let fault = loop {
             match child.try_wait() {
-                Ok(Some(status)) => return if status.success() { Ok(()) } else { Err(Fault::Failed(status)) },
-                Err(error) => break Fault::NotStarted(error),
-                Ok(None) if STOP.load(Ordering::Relaxed) => break Fault::Interrupted,
-                Ok(None) if clock.elapsed() > self.timeout => break Fault::TimedOut(self.timeout),
+                Ok(Some(status)) => return if status.success() { Ok(()) } else { Err(BrowserError::Failed(status)) },
+                Err(error) => break BrowserError::NotStarted(error),
+                Ok(None) if STOP.load(Ordering::Relaxed) => break BrowserError::Interrupted,
+                Ok(None) if clock.elapsed() > self.timeout => break BrowserError::TimedOut(self.timeout),
                 Ok(None) => std::thread::sleep(Duration::from_millis(10)),
             }
         };
@@ -97,7 +100,7 @@ impl Browsers {
 }
 
 /// Returns the places where the installers of Chrome, Chromium and Edge put them on systems that keep them off the `PATH`.
-fn installed(system: &str, variable: impl Fn(&str) -> Option<OsString>) -> Vec<PathBuf> {
+fn install_paths(system: &str, variable: impl Fn(&str) -> Option<OsString>) -> Vec<PathBuf> {
     let (folders, programs): (Vec<PathBuf>, _) = match system {
         "macos" => {
             let home = variable("HOME").map(|home| Path::new(&home).join("Applications"));
@@ -158,7 +161,7 @@ mod tests {
             ("windows", "LOCALAPPDATA/Google/Chrome/Application/chrome.exe"),
             ("windows", "ProgramFiles(x86)/Microsoft/Edge/Application/msedge.exe"),
         ] {
-            let found = installed(system, |name| Some(name.into()));
+            let found = install_paths(system, |name| Some(name.into()));
             assert!(found.iter().any(|found| found.to_string_lossy().replace('\\', "/") == path), "{path}");
         }
     }

@@ -4,8 +4,8 @@ mod browser;
 mod print;
 
 use super::command_line::Line;
-use super::number_format::aligned;
-use super::progress::over_versions;
+use super::number_format::aligned_table;
+use super::progress::with_variant_bar;
 use super::run_options::{self, STOP};
 use super::scenario::{self, Edit};
 use super::variant::{self, Files, Variant};
@@ -88,7 +88,7 @@ const SCREENING_RUNS: u64 = 50;
 /// # Errors
 /// What is wrong with the request, a scenario, the folder or the machine.
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
-    let variants = variant::all(&args.files, &args.sets, args.seed)?;
+    let variants = variant::load_all(&args.files, &args.sets, args.seed)?;
     let browsers = browser::Browsers::from_environment()?;
     refuse_results(&args.out)?;
     let trials = args.trials.unwrap_or(if args.quick { 200 } else { 1000 });
@@ -103,11 +103,11 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     let report = simulate(&variants, trials, if args.quick { 0 } else { SCREENING_RUNS }, args.threads, compute)?;
     let page = &report.page;
     let summary = format!("{}\n{}", page.finding, format!("{} {}", page.price, page.condition).trim());
-    let output = Output::in_words(format!("{}\n", summary.trim_end())).file("brief.html", html(page).into_bytes());
+    let output = Output::from_text(format!("{}\n", summary.trim_end())).file("brief.html", html(page).into_bytes());
     // An empty file removes the table of an earlier page.
     let output = output.file("trials.csv", if options.for_researchers { report.trials_csv() } else { Vec::new() });
     let file = args.out.join("brief.html");
-    result_folders::say_aside(&withdraw(&args.out, &print::PRINTS)?);
+    result_folders::report_set_aside(&withdraw(&args.out, &print::PRINTED_FILES)?);
     output.deliver(&args.out, &file)?;
     // Tables for researchers take as many sheets as they need.
     print::print(&browsers, &file, if options.for_researchers { usize::MAX } else { 1 + usize::from(page.power.is_some()) })?;
@@ -127,10 +127,10 @@ fn simulate<T>(
 ) -> Result<T, Failure> {
     let scenarios: Vec<_> = variants.iter().map(|variant| variant.scenario.clone()).collect();
     let numbers = variants.iter().map(Variant::numbers).collect::<Result<Vec<_>, _>>()?;
-    let (screened, threads) = (screened.min(trials), run_options::threads(threads));
+    let (screened, threads) = (screened.min(trials), run_options::thread_count(threads));
     let request = BriefRequest { scenarios: &scenarios, numbers: &numbers, trials, screened, threads };
-    run_options::begin();
-    over_versions(|progress| compute(&request, progress))?.ok_or_else(run_options::gone)
+    run_options::install_handlers();
+    with_variant_bar(|progress| compute(&request, progress))?.ok_or_else(run_options::nothing_written)
 }
 
 /// Runs `compare --assumptions`: prints the best rule set when each assumption is halved and doubled.
@@ -147,7 +147,7 @@ pub fn assumptions(
     let report = simulate(variants, trials, SCREENING_RUNS, threads, |request, progress| {
         Ok(brief(request, &STOP, progress)?.map(|results| AssumptionsReport::new(request, &names, &results)))
     })?;
-    let output = Output::in_words(format!("{}\n\n{}", report.summary, aligned(&report.table)));
+    let output = Output::from_text(format!("{}\n\n{}", report.summary, aligned_table(&report.table)));
     let Some(folder) = out else { return output.print() };
     output.file("assumptions.csv", csv_table(report.table)).deliver(folder, folder)
 }
@@ -156,7 +156,7 @@ pub fn assumptions(
 fn reproducing_command(args: &Args, trials: u64, seed: u64) -> String {
     let bare = |path: &Path| path.file_name().filter(|_| path.is_absolute()).map(PathBuf::from);
     let names = args.files.scenarios.iter().map(|path| bare(path).unwrap_or_else(|| path.clone()).display().to_string());
-    let line = Line::of("brief").words(names).option("--with", &args.files.with).sets(&args.sets);
+    let line = Line::new("brief").words(names).option("--with", &args.files.with).sets(&args.sets);
     let line = line.option("--for", args.readers.map(|_| "researchers")).flag("--quick", args.quick);
     line.option("--seed", [seed]).option("--trials", [trials]).0
 }

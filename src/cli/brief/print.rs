@@ -3,7 +3,7 @@
 //! The browser writes to temporary files, which get their names only when it has ended without an error. So `brief.pdf` and
 //! `brief.png` are always complete, and always show the page beside them.
 
-use super::browser::{BROWSER, Browsers, Fault};
+use super::browser::{BROWSER_VARIABLE, BrowserError, Browsers};
 use crate::cli::{Failure, messages, result_folders};
 use crate::error::Error;
 use crate::folder::leave;
@@ -12,16 +12,16 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 /// The files that are printed.
-pub const PRINTS: [&str; 2] = ["brief.pdf", "brief.png"];
+pub const PRINTED_FILES: [&str; 2] = ["brief.pdf", "brief.png"];
 
 /// URL fragments that select ever smaller type in the style sheet. With the last one the page flows over as many sheets as it needs.
 const DENSITIES: [&str; 4] = ["", "#dense", "#denser", "#flowing"];
 
 /// A sheet of A4 on a screen, in pixels.
-const SHEET: [usize; 2] = [794, 1123];
+const A4_PIXELS: [usize; 2] = [794, 1123];
 
 /// One browser and the page that it is to print.
-struct Job<'a> {
+struct PrintJob<'a> {
     browsers: &'a Browsers,
     program: &'a Path,
     /// Absolute path of the page.
@@ -34,7 +34,7 @@ struct Pdf {
     density: &'static str,
 }
 
-/// Writes [`PRINTS`] beside the page, in the largest type that fits on `sheets`, or says how to print it by hand.
+/// Writes [`PRINTED_FILES`] beside the page, in the largest type that fits on `sheets`, or says how to print it by hand.
 ///
 /// # Errors
 /// When the files cannot be written, or the user interrupts. A browser that fails is only a warning.
@@ -44,7 +44,7 @@ pub fn print(browsers: &Browsers, page: &Path, sheets: usize) -> Result<(), Fail
     let absolute = absolute.map_err(Error::io("find", page))?;
     let mut best: Option<(Pdf, Option<Vec<u8>>)> = None;
     for program in &browsers.programs {
-        let job = Job { browsers, program, page: &absolute };
+        let job = PrintJob { browsers, program, page: &absolute };
         let (what, fault) = match job.pdf(sheets).map(|pdf| (job.png(&pdf), pdf)) {
             Ok((Ok(png), pdf)) => {
                 best = Some((pdf, Some(png)));
@@ -56,8 +56,8 @@ pub fn print(browsers: &Browsers, page: &Path, sheets: usize) -> Result<(), Fail
             }
             Err(fault) => ("PDF", fault),
         };
-        let is_missing = matches!(&fault, Fault::NotStarted(error) if error.kind() == std::io::ErrorKind::NotFound);
-        if matches!(fault, Fault::Interrupted) {
+        let is_missing = matches!(&fault, BrowserError::NotStarted(error) if error.kind() == std::io::ErrorKind::NotFound);
+        if matches!(fault, BrowserError::Interrupted) {
             return Err(Failure::interrupted("interrupted; the page is written, but not printed"));
         } else if browsers.is_chosen || !is_missing {
             messages::say(&format!("warning: no {what} from `{}`, which {fault}", program.display()));
@@ -65,7 +65,7 @@ pub fn print(browsers: &Browsers, page: &Path, sheets: usize) -> Result<(), Fail
     }
     let Some((pdf, png)) = best else {
         messages::say(&format!(
-            "open it in a browser, and print it from there on A4 or Letter; or set {BROWSER} to Chrome or Edge"
+            "open it in a browser, and print it from there on A4 or Letter; or set {BROWSER_VARIABLE} to Chrome or Edge"
         ));
         return Ok(());
     };
@@ -73,17 +73,17 @@ pub fn print(browsers: &Browsers, page: &Path, sheets: usize) -> Result<(), Fail
         messages::say("the page takes two sheets: fewer rule sets, or shorter titles, may fit on one");
     }
     let also = if png.is_some() { " and .png" } else { "" };
-    let files = [(PRINTS[0], pdf.bytes), (PRINTS[1], png.unwrap_or_default())];
-    result_folders::say_aside(&leave(page.parent().expect("the page lies in a folder"), &files, true)?.aside);
-    messages::say(&format!("printed: {}{also}", page.with_file_name(PRINTS[0]).display()));
+    let files = [(PRINTED_FILES[0], pdf.bytes), (PRINTED_FILES[1], png.unwrap_or_default())];
+    result_folders::report_set_aside(&leave(page.parent().expect("the page lies in a folder"), &files, true)?.aside);
+    messages::say(&format!("printed: {}{also}", page.with_file_name(PRINTED_FILES[0]).display()));
     Ok(())
 }
 
-impl Job<'_> {
-    fn pdf(&self, sheets: usize) -> Result<Pdf, Fault> {
+impl PrintJob<'_> {
+    fn pdf(&self, sheets: usize) -> Result<Pdf, BrowserError> {
         let mut pdf = Pdf { bytes: Vec::new(), density: "" };
         for density in DENSITIES {
-            pdf = Pdf { bytes: self.call(&["--no-pdf-header-footer"], ("--print-to-pdf=", "pdf"), density)?, density };
+            pdf = Pdf { bytes: self.run_browser(&["--no-pdf-header-footer"], ("--print-to-pdf=", "pdf"), density)?, density };
             if count_sheets(&pdf.bytes).is_none_or(|found| found <= sheets) {
                 break;
             }
@@ -91,15 +91,15 @@ impl Job<'_> {
         Ok(pdf)
     }
 
-    fn png(&self, pdf: &Pdf) -> Result<Vec<u8>, Fault> {
+    fn png(&self, pdf: &Pdf) -> Result<Vec<u8>, BrowserError> {
         // The picture shows all sheets of a page that flows.
         let sheets = count_sheets(&pdf.bytes).filter(|_| pdf.density == DENSITIES[3]).unwrap_or(1);
-        let size = format!("--window-size={},{}", SHEET[0], SHEET[1].saturating_mul(sheets));
-        self.call(&[&size, "--force-device-scale-factor=2"], ("--screenshot=", "png"), pdf.density)
+        let size = format!("--window-size={},{}", A4_PIXELS[0], A4_PIXELS[1].saturating_mul(sheets));
+        self.run_browser(&[&size, "--force-device-scale-factor=2"], ("--screenshot=", "png"), pdf.density)
     }
 
     /// Calls the browser once and returns the file that it wrote. `output` is the flag that names the file, and its extension.
-    fn call(&self, flags: &[&str], output: (&str, &str), density: &str) -> Result<Vec<u8>, Fault> {
+    fn run_browser(&self, flags: &[&str], output: (&str, &str), density: &str) -> Result<Vec<u8>, BrowserError> {
         // Beside the page, because a browser in a snap or a container has a temporary folder of its own.
         let file: PathBuf = self.page.with_file_name(format!(".brief-{}.{}", std::process::id(), output.1));
         let mut target = OsString::from(output.0);
@@ -109,7 +109,7 @@ impl Job<'_> {
         let _ = fs::remove_file(&file);
         let written = self.browsers.run(self.program, &args).map(|()| fs::read(&file).unwrap_or_default());
         let _ = fs::remove_file(&file);
-        written.and_then(|bytes| if bytes.is_empty() { Err(Fault::NoOutput) } else { Ok(bytes) })
+        written.and_then(|bytes| if bytes.is_empty() { Err(BrowserError::NoOutput) } else { Ok(bytes) })
     }
 }
 

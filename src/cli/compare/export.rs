@@ -1,8 +1,8 @@
 //! The two tables and the plot of `compare --out`.
 
-use super::verdict::{difference, is_significant};
+use super::verdict::{format_difference, is_significant};
 use crate::cli::Output;
-use crate::cli::number_format::{apart, header};
+use crate::cli::number_format::{difference_suffix, header_row};
 use crate::experiment::compare::{Change, Contrast, Pair, contrasts};
 use crate::export::{Chart, Effect, Picture};
 use crate::folder::{csv_table, stems};
@@ -17,41 +17,42 @@ const CHANGES: &str = "changes.csv";
 pub const TABLES: [&str; 2] = [CONTRASTS, CHANGES];
 
 /// Adds tables and pictures.
-pub fn attach<'r>(output: Output<'r>, report: &'r CompareReport, command: &'r str) -> Output<'r> {
+pub fn attach_files<'r>(output: Output<'r>, report: &'r CompareReport, command: &'r str) -> Output<'r> {
     let names: Vec<&str> = report.variants.iter().map(|variant| variant.label.as_str()).collect();
-    let output = output.file(CONTRASTS, contrasts(&report.comparison, &names)).file(CHANGES, changes(report));
+    let output = output.file(CONTRASTS, contrasts(&report.comparison, &names)).file(CHANGES, changes_table(report));
     let stems = stems("contrasts", report.comparison.pairs.iter().map(|pair| report.labels(pair).to_vec()));
     let plots = report.comparison.pairs.iter().zip(stems);
-    plots.fold(output, |output, (pair, stem)| output.picture(&stem, picture(report, pair, command)))
+    plots.fold(output, |output, (pair, stem)| output.picture(&stem, contrast_plot(report, pair, command)))
 }
 
 /// The most differences that fit in a plot.
 const MAX_DRAWN: usize = 30;
 
 /// The metrics that the title of a plot may name, by priority.
-const HEADLINES: [&str; 4] = ["money_diverted", "delay_median_days", "good_blocked_share", "survived"];
+const HEADLINE_METRICS: [&str; 4] = ["money_diverted", "delay_median_days", "good_blocked_share", "survived"];
 
-/// States the first two of [`HEADLINES`] that differ significantly.
-fn headlines(report: &CompareReport, pair: &Pair) -> String {
+/// States the first two of [`HEADLINE_METRICS`] that differ significantly.
+fn headline_differences(report: &CompareReport, pair: &Pair) -> String {
     let of = |id: &&str| {
         let column = |contrast: &&Contrast| report.metric(contrast).id == **id;
         let contrast = pair.contrasts.iter().find(column).filter(|contrast| is_significant(contrast))?;
         let metric = report.metric(contrast);
-        let difference = difference(report, contrast);
+        let difference = format_difference(report, contrast);
         let difference = difference.split(" (").next().unwrap_or_default();
-        Some(format!("{} {difference}{}", crate::metrics::name(id), apart(metric.unit)))
+        Some(format!("{} {difference}{}", crate::metrics::name(id), difference_suffix(metric.unit)))
     };
     // Waits by kind of decision replace the wait over all kinds.
     let ids = report.comparison.standings.iter().map(|standing| standing.metric.id.as_str());
     let waits: Vec<&str> = ids.filter(|id| id.starts_with(WAIT_OF_KIND)).collect();
-    let ids =
-        HEADLINES.map(|id| if WAIT_OF_KIND.starts_with(id) && !waits.is_empty() { waits.clone() } else { vec![id] }).concat();
+    let ids = HEADLINE_METRICS
+        .map(|id| if WAIT_OF_KIND.starts_with(id) && !waits.is_empty() { waits.clone() } else { vec![id] })
+        .concat();
     let found: Vec<String> = ids.iter().filter_map(of).take(2).collect();
     if found.is_empty() { "money, time and good work are not told apart".to_owned() } else { found.join(", ") }
 }
 
 /// What the picture of a pair is drawn from: the metrics that differ in any run.
-fn picture<'t>(report: &'t CompareReport, pair: &Pair, command: &'t str) -> Picture<'t> {
+fn contrast_plot<'t>(report: &'t CompareReport, pair: &Pair, command: &'t str) -> Picture<'t> {
     let [a, b] = pair.of.map(|which| report.variants[which].title());
     let effect = |contrast: &Contrast| {
         let metric = report.metric(contrast);
@@ -63,7 +64,7 @@ fn picture<'t>(report: &'t CompareReport, pair: &Pair, command: &'t str) -> Pict
             low: interval.low,
             high: interval.high,
             spread: paired.spread(),
-            words: difference(report, contrast) + apart(metric.unit),
+            words: format_difference(report, contrast) + difference_suffix(metric.unit),
             better: metric.better.more().map(|more| if more { paired.difference > 0.0 } else { paired.difference < 0.0 }),
             sure: is_significant(contrast),
         })
@@ -76,7 +77,7 @@ fn picture<'t>(report: &'t CompareReport, pair: &Pair, command: &'t str) -> Pict
     let left_out = if left_out > 0 { format!(" {left_out} smaller differences stand in {CONTRASTS}.") } else { String::new() };
     rows.truncate(MAX_DRAWN);
     Picture {
-        title: format!("From \u{2018}{a}\u{2019} to \u{2018}{b}\u{2019}: {}", headlines(report, pair)),
+        title: format!("From \u{2018}{a}\u{2019} to \u{2018}{b}\u{2019}: {}", headline_differences(report, pair)),
         question: String::new(),
         note: format!(
             "{} runs of each under the same dice, seed {}; {} of {} proposals had another fate.{left_out}",
@@ -89,8 +90,8 @@ fn picture<'t>(report: &'t CompareReport, pair: &Pair, command: &'t str) -> Pict
 
 const CHANGE_COLUMNS: &str = "a,b,from,to,n,harmful,parted_a,parted_b,replicate,proposal,told_a,told_b";
 
-fn changes(report: &CompareReport) -> Vec<u8> {
-    let mut rows = vec![header(CHANGE_COLUMNS)];
+fn changes_table(report: &CompareReport) -> Vec<u8> {
+    let mut rows = vec![header_row(CHANGE_COLUMNS)];
     for pair in &report.comparison.pairs {
         for Change { outcomes, parted, n, harmful, example } in pair.changes.kinds() {
             let ([a, b], [from, to]) = (report.labels(pair), outcomes.map(|outcome| outcome.map_or("open", outcome_word)));

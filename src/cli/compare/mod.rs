@@ -112,34 +112,35 @@ pub struct Args {
 /// # Errors
 /// What is wrong with the request, a scenario, the folder or the machine.
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
-    let variants = variant::all(&args.files, &args.sets, args.seed)?;
+    let variants = variant::load_all(&args.files, &args.sets, args.seed)?;
     let replicates = args.replicates.unwrap_or(u64::from(variants[0].scenario.replicates));
     if args.assumptions {
         return brief::assumptions(&variants, replicates, args.threads, args.out.as_deref());
     }
     if let Some(folder) = &args.out {
-        result_folders::refuse_taken(folder, (CHECKPOINT, "comparison"), &export::TABLES, args.force, args.resume)?;
+        result_folders::ensure_unused(folder, (CHECKPOINT, "comparison"), &export::TABLES, args.force, args.resume)?;
     }
     let scenarios: Vec<_> = variants.iter().map(|variant| variant.scenario.clone()).collect();
     let metrics = compared_metrics(&variants, &args.metrics)?;
-    let contest = Contest { scenarios: &scenarios, metrics: &metrics, replicates, threads: run_options::threads(args.threads) };
+    let contest =
+        Contest { scenarios: &scenarios, metrics: &metrics, replicates, threads: run_options::thread_count(args.threads) };
     let opened = args.out.as_ref().map(|folder| contest.checkpoint(folder, args.resume)).transpose()?;
     let (mut kept, before) = opened.map_or((None, Vec::new()), |(kept, before)| (Some(kept), before));
-    run_options::begin();
+    run_options::install_handlers();
     let mut n = before.len() as u64;
-    let bar = progress::replicates(replicates, n);
+    let bar = progress::replicate_bar(replicates, n);
     let outcome = experiment::compare(&contest, before, &STOP, &mut |round| {
         bar.inc(1);
         n += 1;
         kept.as_mut().map_or(Ok(()), |kept| kept.keep(round))
     });
     bar.finish_and_clear();
-    let comparison = outcome?.ok_or_else(|| interrupted(args, n, replicates))?;
+    let comparison = outcome?.ok_or_else(|| interruption_failure(args, n, replicates))?;
     let report = CompareReport { variants: &variants, replicates, comparison, has_chosen_metrics: !args.metrics.is_empty() };
-    let command = command(args, &report);
-    let output = Output::of(args.json, || text::render(&report, args.all || report.has_chosen_metrics), || &report);
+    let command = reproducing_command(args, &report);
+    let output = Output::new(args.json, || text::render(&report, args.all || report.has_chosen_metrics), || &report);
     match &args.out {
-        Some(folder) => export::attach(output, &report, &command).deliver(folder, folder)?,
+        Some(folder) => export::attach_files(output, &report, &command).deliver(folder, folder)?,
         None => output.print()?,
     };
     kept.map_or(Ok(()), |kept| kept.remove())?;
@@ -147,18 +148,18 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
 }
 
 /// An interruption, and what is left.
-fn interrupted(args: &Args, n: u64, replicates: u64) -> Failure {
+fn interruption_failure(args: &Args, n: u64, replicates: u64) -> Failure {
     if let Some(folder) = &args.out {
-        return run_options::interrupted(n, &format!("{replicates} runs of each"), folder, &run_options::way_on(args.force));
+        return run_options::interrupted(n, &format!("{replicates} runs of each"), folder, &run_options::resume_hint(args.force));
     }
     let hint = "with `--out DIR` finished runs are kept, and `--resume` continues from them";
     Failure::interrupted(&format!("interrupted after {n} of {replicates} runs of each; nothing is kept\nhint: {hint}"))
 }
 
 /// The line that gives the same results, by bare file names.
-fn command(args: &Args, report: &CompareReport) -> String {
+fn reproducing_command(args: &Args, report: &CompareReport) -> String {
     let names = args.files.scenarios.iter().map(|path| file_name(path));
-    let line = Line::of("compare").words(names).option("--with", &args.files.with).sets(&args.sets);
+    let line = Line::new("compare").words(names).option("--with", &args.files.with).sets(&args.sets);
     let line = line.list("--metrics", &args.metrics).option("--seed", [report.variants[0].scenario.seed]);
     line.option("--replicates", [report.replicates]).0
 }

@@ -1,7 +1,7 @@
 //! Text output of `compare`.
 
-use super::verdict::{self, difference};
-use crate::cli::number_format::{aligned, count, full, in_currency, value};
+use super::verdict::{self, format_difference};
+use crate::cli::number_format::{aligned_table, count, in_currency, value, with_unit};
 use crate::cli::trace_text::wrapped;
 use crate::experiment::compare::{Change, Contrast, Pair};
 use crate::metrics::Unit;
@@ -17,7 +17,7 @@ pub fn render(report: &CompareReport, all: bool) -> String {
     let first = &report.variants[0].scenario;
     let (n, days) = (report.replicates, words::length(first.clock, first.horizon));
     let mut text: String =
-        report.comparison.pairs.iter().map(|pair| wrapped(&verdict::sentence(report, pair), "") + "\n").collect();
+        report.comparison.pairs.iter().map(|pair| wrapped(&verdict::describe_verdict(report, pair), "") + "\n").collect();
     for (letter, variant) in ('A'..).zip(report.variants) {
         text += &format!("{letter}  {}: {}\n", variant.label, variant.run(n));
     }
@@ -48,13 +48,13 @@ fn pair_section(report: &CompareReport, pair: &Pair, all: bool) -> String {
     let compared: Vec<&Contrast> = pair.contrasts.iter().filter(|contrast| contrast.paired.is_some()).collect();
     let differing = compared.iter().filter(|contrast| verdict::differs(contrast)).count();
     let same = if all { 0 } else { compared.len() - differing };
-    let shown = if all { compared } else { verdict::largest(report, pair) };
-    let rows: Vec<[String; 8]> = shown.iter().map(|contrast| row(report, pair, contrast)).collect();
+    let shown = if all { compared } else { verdict::largest_differences(report, pair) };
+    let rows: Vec<[String; 8]> = shown.iter().map(|contrast| contrast_row(report, pair, contrast)).collect();
     let [one, other] = report.labels(pair);
     let mut text = format!("\n{b} - {a}: what changes from {one} to {other}\n\n");
     let head = ["metric", &a.to_string(), &b.to_string(), "difference", "runs", "pairing", "p", "best"].map(str::to_owned);
     if !rows.is_empty() {
-        text += &aligned(std::iter::once(head).chain(rows));
+        text += &aligned_table(std::iter::once(head).chain(rows));
     }
     if shown.len() < differing {
         text += &format!("Showing {} of the {differing} metrics that differ; --all shows every metric.\n", shown.len());
@@ -73,18 +73,18 @@ fn pair_section(report: &CompareReport, pair: &Pair, all: bool) -> String {
     text + &changed_outcomes(report, pair)
 }
 
-fn row(report: &CompareReport, pair: &Pair, contrast: &Contrast) -> [String; 8] {
+fn contrast_row(report: &CompareReport, pair: &Pair, contrast: &Contrast) -> [String; 8] {
     let standing = &report.comparison.standings[contrast.metric];
     let metric = &standing.metric;
     let Some(paired) = contrast.paired else { return [const { String::new() }; 8] };
     let [a, b] = [paired.a, paired.b]
-        .map(|mean| in_currency(&report.variants[0].scenario.currency, metric.unit, &full(metric.unit, mean)));
+        .map(|mean| in_currency(&report.variants[0].scenario.currency, metric.unit, &with_unit(metric.unit, mean)));
     let ratio = paired.variance_ratio.map_or_else(String::new, |ratio| format!("x{}", value(Unit::Count, ratio)));
     let best =
         pair.of.map(|which| standing.best.get(which).map(|share| format!("{} {}", letter(which), format::whole_percent(*share))));
     let best = best.into_iter().flatten().collect::<Vec<String>>().join(", ");
     let p = contrast.p_holm.map_or_else(String::new, format::p_value);
-    [metric.id.clone(), a, b, difference(report, contrast), format::count(paired.n), ratio, p, best]
+    [metric.id.clone(), a, b, format_difference(report, contrast), format::count(paired.n), ratio, p, best]
 }
 
 /// In what share of runs each is best, where there are more than two.
@@ -95,7 +95,7 @@ fn best_shares(report: &CompareReport, all: bool) -> String {
         let shares = standing.best.iter().map(|share| format::whole_percent(*share));
         [standing.metric.id.clone(), shares.map(|share| format!("{share:<6}")).collect()]
     });
-    format!("\nShare of runs in which each rule set is best\n\n{}", aligned(std::iter::once(head).chain(rows)))
+    format!("\nShare of runs in which each rule set is best\n\n{}", aligned_table(std::iter::once(head).chain(rows)))
 }
 
 fn changed_outcomes(report: &CompareReport, pair: &Pair) -> String {

@@ -1,25 +1,27 @@
 //! Selects the differences that matter most, and states them in the verdict that opens the text output.
 
-use crate::cli::number_format::{apart, count, factor, in_currency};
+use crate::cli::number_format::{count, difference_suffix, display_factor, in_currency};
 use crate::experiment::compare::{Contrast, LEVEL, Pair};
 use crate::metrics;
 use crate::report::CompareReport;
 use folkmoot_base::format;
 
 /// Rows of the table without `--all`.
-const ROWS: usize = 10;
+const MAX_ROWS: usize = 10;
 
 /// Differences that the verdict states; it only counts the rest.
-const STATED: usize = 4;
+const MAX_STATED: usize = 4;
 
 /// States in one or two sentences which headline metrics differ significantly, in which direction and by how much.
 ///
 /// Metrics chosen with `--metrics` take the place of the headline metrics.
-pub fn sentence(report: &CompareReport, pair: &Pair) -> String {
+pub fn describe_verdict(report: &CompareReport, pair: &Pair) -> String {
     let [a, b] = report.labels(pair);
     let kind = if report.has_chosen_metrics { "chosen" } else { "headline" };
-    let (main, others): (Vec<&Contrast>, Vec<&Contrast>) =
-        ranked(pair).into_iter().filter(|contrast| is_significant(contrast)).partition(|contrast| is_main(report, contrast));
+    let (main, others): (Vec<&Contrast>, Vec<&Contrast>) = ranked_differences(pair)
+        .into_iter()
+        .filter(|contrast| is_significant(contrast))
+        .partition(|contrast| is_verdict_metric(report, contrast));
     if main.is_empty() {
         let runs = count(report.replicates as usize, "run", "runs");
         let none = format!("No {kind} metric differs significantly between {a} and {b} in {runs}.");
@@ -29,16 +31,16 @@ pub fn sentence(report: &CompareReport, pair: &Pair) -> String {
         };
     }
     let number = count(main.len(), &format!("{kind} metric"), &format!("{kind} metrics"));
-    let lead = if main.len() > STATED { ". The largest differences" } else { "" };
-    let stated: Vec<String> = main.iter().take(STATED).map(|contrast| describe_difference(report, contrast)).collect();
+    let lead = if main.len() > MAX_STATED { ". The largest differences" } else { "" };
+    let stated: Vec<String> = main.iter().take(MAX_STATED).map(|contrast| describe_difference(report, contrast)).collect();
     format!("Compared with {a}, {b} differs significantly in {number}{lead}: {}.", stated.join("; "))
 }
 
 /// Returns the rows of the short table: the significant headline metrics, then the largest other differences.
-pub fn largest<'p>(report: &CompareReport, pair: &'p Pair) -> Vec<&'p Contrast> {
-    let mut rows = ranked(pair);
-    rows.sort_by_key(|contrast| !(is_significant(contrast) && is_main(report, contrast)));
-    rows.truncate(ROWS);
+pub fn largest_differences<'p>(report: &CompareReport, pair: &'p Pair) -> Vec<&'p Contrast> {
+    let mut rows = ranked_differences(pair);
+    rows.sort_by_key(|contrast| !(is_significant(contrast) && is_verdict_metric(report, contrast)));
+    rows.truncate(MAX_ROWS);
     rows
 }
 
@@ -48,7 +50,7 @@ pub fn differs(contrast: &Contrast) -> bool {
 }
 
 /// Returns the metrics that differ: the significant ones first, and within each part the largest effect first.
-fn ranked(pair: &Pair) -> Vec<&Contrast> {
+fn ranked_differences(pair: &Pair) -> Vec<&Contrast> {
     // In standard deviations between runs, so that units can be compared. A difference that never varies is infinitely large.
     let size = |contrast: &Contrast| contrast.paired.map_or(0.0, |paired| paired.difference.abs() / paired.spread());
     let mut rows: Vec<&Contrast> = pair.contrasts.iter().filter(|contrast| differs(contrast)).collect();
@@ -62,7 +64,7 @@ pub fn is_significant(contrast: &Contrast) -> bool {
 }
 
 /// Whether the verdict is about this metric.
-fn is_main(report: &CompareReport, contrast: &Contrast) -> bool {
+fn is_verdict_metric(report: &CompareReport, contrast: &Contrast) -> bool {
     let metric = report.metric(contrast);
     report.has_chosen_metrics || metric.is_plain() && metric.is_headline
 }
@@ -71,18 +73,18 @@ fn is_main(report: &CompareReport, contrast: &Contrast) -> bool {
 fn describe_difference(report: &CompareReport, contrast: &Contrast) -> String {
     let metric = report.metric(contrast);
     let is_higher = contrast.paired.is_some_and(|paired| paired.difference > 0.0);
-    let difference = difference(report, contrast);
+    let difference = format_difference(report, contrast);
     let size = difference.split(" (").next().unwrap_or_default().trim_start_matches(['+', '-']);
     let direction = if is_higher { "higher" } else { "lower" };
     let judgement = metric.better.more().map_or("", |more| if more == is_higher { " (better)" } else { " (worse)" });
-    format!("{}, {size}{} {direction}{judgement}", metrics::name(&metric.id), apart(metric.unit))
+    format!("{}, {size}{} {direction}{judgement}", metrics::name(&metric.id), difference_suffix(metric.unit))
 }
 
 /// The difference with a sign and its interval, all three with the digits that help the largest. Shares are in points.
-pub fn difference(report: &CompareReport, contrast: &Contrast) -> String {
+pub fn format_difference(report: &CompareReport, contrast: &Contrast) -> String {
     let Some(paired) = contrast.paired else { return String::new() };
     let unit = report.metric(contrast).unit;
-    let factor = factor(unit);
+    let factor = display_factor(unit);
     let ends = paired.interval.map_or((paired.difference, paired.difference), |interval| (interval.low, interval.high));
     let size = factor * paired.difference.abs().max(ends.0.abs()).max(ends.1.abs());
     let places = [99.5, 9.95, 0.095, 0.0095, 0.00095].iter().filter(|bound| 0.0 < size && size < **bound).count();

@@ -2,7 +2,7 @@
 
 use crate::discovery::{FinalBox, InputValues, Limit};
 use crate::export::{Chart, Peel, Picture, Region, Side, Spot};
-use crate::report::{DiscoveryReport, discovery::inputs, number_format::behind};
+use crate::report::{DiscoveryReport, discovery::inputs, number_format::prefixed};
 use crate::tables::{Axis, Levels, scale};
 use crate::text::capital;
 use folkmoot_base::format::percent;
@@ -10,19 +10,19 @@ use folkmoot_base::format::percent;
 /// Prepares the plot of at least one box; `command` goes into its caption.
 pub fn picture<'t>(report: &DiscoveryReport, command: &'t str) -> Picture<'t> {
     Picture {
-        title: title(report),
+        title: plot_title(report),
         question: String::new(),
         note: format!(
             "{}: {} runs at {} points, {} of them held back. Limits with p above 5 % are dropped.",
             report.tables.about.name, report.all.runs, report.all.points, report.n_held_out
         ),
         command,
-        drawn: Chart::Boxes(report.found.boxes.iter().enumerate().map(|(at, found)| region(report, at, found)).collect()),
+        drawn: Chart::Boxes(report.found.boxes.iter().enumerate().map(|(at, found)| box_region(report, at, found)).collect()),
     }
 }
 
 /// Compares the share of cases in the first box with that of all runs.
-fn title(report: &DiscoveryReport) -> String {
+fn plot_title(report: &DiscoveryReport) -> String {
     let id = &report.tables.metrics[report.condition.metric].id;
     let condition = capital(&report.condition.shown.replacen(id.as_str(), &crate::metrics::name(id), 1));
     let percent = |density: Option<f64>| density.map_or_else(|| "none".to_owned(), percent);
@@ -33,7 +33,7 @@ fn title(report: &DiscoveryReport) -> String {
     format!("{condition}: {} of the runs in box 1, {everywhere} of all", percent(inside))
 }
 
-fn region(report: &DiscoveryReport, at: usize, found: &FinalBox) -> Region {
+fn box_region(report: &DiscoveryReport, at: usize, found: &FinalBox) -> Region {
     let way = found.steps.iter().enumerate().map(|(number, step)| {
         let held = found.held.as_ref().and_then(|held| {
             let inside = held.steps[number];
@@ -59,12 +59,12 @@ fn region(report: &DiscoveryReport, at: usize, found: &FinalBox) -> Region {
         way: way.collect(),
         chosen: found.chosen,
         end,
-        plane: plane(report, at),
+        plane: scatter_plane(report, at),
     }
 }
 
 /// The plane of the two inputs whose limits matter most; where only one has a limit, the next input stands beside it.
-fn plane(report: &DiscoveryReport, at: usize) -> Option<([Side; 2], Vec<Spot>)> {
+fn scatter_plane(report: &DiscoveryReport, at: usize) -> Option<([Side; 2], Vec<Spot>)> {
     let (before, found) = (&report.found.boxes[..at], &report.found.boxes[at]);
     let mut ranked = found.restrictions.clone();
     ranked.sort_by(|a, b| a.p.total_cmp(&b.p).then(a.input.cmp(&b.input)));
@@ -106,7 +106,7 @@ fn class_order(axis: &Axis, limit: &Limit) -> Vec<usize> {
 
 fn side(axis: &Axis, limit: &Limit, order: &[usize]) -> Side {
     let (factor, suffix) = scale(axis);
-    let name = axis.name.clone() + &behind(",", suffix);
+    let name = axis.name.clone() + &prefixed(",", suffix);
     match &axis.levels {
         Levels::Words(words, _) => {
             let inside = if let Limit::Among(wanted) = limit { wanted.iter().filter(|it| **it).count() } else { words.len() };
@@ -114,7 +114,7 @@ fn side(axis: &Axis, limit: &Limit, order: &[usize]) -> Side {
             Side { name, classes: Some(classes), region: (None, Some(inside as f64 - 0.5)) }
         }
         Levels::Numbers(..) => {
-            Side { name, classes: None, region: inputs::ends(limit).map(|end| end.map(|end| factor * end)).into() }
+            Side { name, classes: None, region: inputs::limit_ends(limit).map(|end| end.map(|end| factor * end)).into() }
         }
     }
 }

@@ -5,7 +5,7 @@ use crate::cli::Output;
 use crate::discovery::{FinalBox, Holdout, Limit};
 use crate::folder::{OF_BOXES, OF_PEELING, cell, column_names, csv_table};
 use crate::report::DiscoveryReport;
-use crate::report::discovery::inputs::{admitted_values, ends};
+use crate::report::discovery::inputs::{admitted_values, limit_ends};
 use crate::scenario::Scale;
 use crate::tables::Levels;
 
@@ -15,10 +15,10 @@ pub const BOXES: &str = "boxes.csv";
 pub const PEELING: &str = "peeling.csv";
 
 /// Adds tables and picture; those of an earlier search go.
-pub fn attach<'r>(output: Output<'r>, report: &DiscoveryReport, command: &'r str) -> Output<'r> {
-    let limits = report.found.boxes.iter().enumerate().flat_map(|(at, found)| limits(report, at, found));
+pub fn attach_files<'r>(output: Output<'r>, report: &DiscoveryReport, command: &'r str) -> Output<'r> {
+    let limits = report.found.boxes.iter().enumerate().flat_map(|(at, found)| limit_rows(report, at, found));
     let boxes = csv_table(std::iter::once(column_names(OF_BOXES).collect()).chain(limits));
-    let mut output = output.file(BOXES, boxes).file(PEELING, peeling(report));
+    let mut output = output.file(BOXES, boxes).file(PEELING, peeling_table(report));
     if !report.found.boxes.is_empty() {
         output = output.picture("boxes", box_plot::picture(report, command));
     }
@@ -27,7 +27,7 @@ pub fn attach<'r>(output: Output<'r>, report: &DiscoveryReport, command: &'r str
 }
 
 /// A row for each limit of a box.
-fn limits(report: &DiscoveryReport, at: usize, found: &FinalBox) -> Vec<Vec<String>> {
+fn limit_rows(report: &DiscoveryReport, at: usize, found: &FinalBox) -> Vec<Vec<String>> {
     let held = found.held.as_ref();
     let interval = held.and_then(|held| held.interval(&report.searched.cases, 0.95));
     let row = |restriction: &crate::discovery::Restriction| {
@@ -36,7 +36,7 @@ fn limits(report: &DiscoveryReport, at: usize, found: &FinalBox) -> Vec<Vec<Stri
         let unit = if let Levels::Numbers(scale, _) = axis.levels { scale } else { Scale::Plain };
         let values = if matches!(limit, Limit::Among(_)) { admitted_values(axis, limit).join(" | ") } else { String::new() };
         let mut row = vec![(at + 1).to_string(), report.condition.shown.clone(), axis.path.clone(), unit.word().to_owned()];
-        row.extend(ends(limit).map(cell));
+        row.extend(limit_ends(limit).map(cell));
         row.extend([values, cell(Some(restriction.p)), cell(Some(restriction.density_without))]);
         let step = &found.step;
         row.extend([step.coverage, step.density, step.mass].map(|share| cell(Some(share))));
@@ -51,7 +51,7 @@ fn limits(report: &DiscoveryReport, at: usize, found: &FinalBox) -> Vec<Vec<Stri
 }
 
 /// A row per box on the way to each that was found, and to one that was no better than chance.
-fn peeling(report: &DiscoveryReport) -> Vec<u8> {
+fn peeling_table(report: &DiscoveryReport) -> Vec<u8> {
     let mut rows = vec![column_names(OF_PEELING).collect()];
     let found = report.found.boxes.iter().map(|found| (&found.steps, Some(found)));
     let last = report.found.last.iter().map(|ending| (&ending.steps, None));

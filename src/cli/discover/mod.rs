@@ -5,11 +5,10 @@ mod export;
 mod text;
 
 use super::command_line::Line;
-use super::result_folders::{self, usual_folder};
-use super::{Failure, Output, messages, usual};
+use super::result_folders::{self, default_folder};
+use super::{Failure, Output, default_args, messages};
 use crate::discovery::{Criterion, Patience, Search};
 use crate::report::DiscoveryReport;
-
 use folkmoot_base::format;
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -61,19 +60,19 @@ pub struct Args {
     #[arg(long, value_name = "PATH,...", value_delimiter = ',')]
     inputs: Vec<String>,
     /// Share of the runs that each peeling step removes
-    #[arg(long, value_name = "SHARE", default_value = "5%", value_parser = share)]
+    #[arg(long, value_name = "SHARE", default_value = "5%", value_parser = parse_share_below_one)]
     alpha: f64,
     /// Minimum share of all runs in a box
-    #[arg(long, value_name = "SHARE", default_value = "5%", value_parser = share)]
+    #[arg(long, value_name = "SHARE", default_value = "5%", value_parser = parse_share_below_one)]
     min_mass: f64,
     /// Choose the largest box with at least this density
-    #[arg(long, value_name = "SHARE", value_parser = share)]
+    #[arg(long, value_name = "SHARE", value_parser = parse_share_below_one)]
     density: Option<f64>,
     /// Maximum number of boxes
     #[arg(long, value_name = "N", default_value_t = 3)]
     boxes: usize,
     /// Share of points to hold out of the search, for validation
-    #[arg(long, value_name = "SHARE", default_value = "30%", value_parser = share)]
+    #[arg(long, value_name = "SHARE", default_value = "30%", value_parser = parse_share_below_one)]
     hold_out: f64,
     /// Seed for the permutations and the hold-out set
     #[arg(long, value_name = "S", default_value_t = 1)]
@@ -86,9 +85,9 @@ pub struct Args {
 }
 
 /// The level of every test.
-const LEVEL: f64 = 0.05;
+const SIGNIFICANCE_LEVEL: f64 = 0.05;
 
-fn share(text: &str) -> Result<f64, String> {
+fn parse_share_below_one(text: &str) -> Result<f64, String> {
     let share = super::arguments::parse_share(text).filter(|share| *share < 1.0);
     share.ok_or_else(|| "expected a share from 0 to below 1, such as `5%`".to_owned())
 }
@@ -103,30 +102,31 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
 /// # Errors
 /// When it is no finished sweep, the condition cannot be read, or all runs or none meet it.
 pub fn analyse(args: &Args) -> Result<String, Failure> {
-    let tables = result_folders::open(&args.folder, &[])?;
+    let tables = result_folders::open_tables(&args.folder, &[])?;
     let search = Search {
         patience: Patience { alpha: args.alpha, least: args.min_mass },
         wanted: args.density.map_or(Criterion::Balance, Criterion::Density),
         most: args.boxes,
         held_back: args.hold_out,
-        level: LEVEL,
+        level: SIGNIFICANCE_LEVEL,
         seed: args.seed,
     };
     let report = DiscoveryReport::new(&tables, &args.folder, &args.condition, &args.inputs, search)?;
-    let output = Output::of(args.json, || text::render(&report, &command(args, &args.folder.to_string_lossy())), || &report);
+    let output =
+        Output::new(args.json, || text::render(&report, &reproducing_command(args, &args.folder.to_string_lossy())), || &report);
     // Plots name the default folder, so that they do not depend on where the results are.
-    let caption = command(args, &usual_folder(&tables.about.name));
-    let mut output = export::attach(output, &report, &caption);
-    result_folders::write(&args.folder, output.draw(), true);
+    let caption = reproducing_command(args, &default_folder(&tables.about.name));
+    let mut output = export::attach_files(output, &report, &caption);
+    result_folders::write_derived(&args.folder, output.draw(), true);
     Ok(output.text)
 }
 
 /// The line that gives the same results of a folder.
-fn command(args: &Args, folder: &str) -> String {
-    let usual: Args = usual([format!("--where={}", args.condition)], &args.folder);
+fn reproducing_command(args: &Args, folder: &str) -> String {
+    let usual: Args = default_args([format!("--where={}", args.condition)], &args.folder);
     let percent = |share: f64| format!("{}%", format::plain(100.0 * share, 6));
     let unless = |usual: f64, share: f64| Some(percent(share)).filter(|_| (share - usual).abs() > 1e-12);
-    Line::of("discover")
+    Line::new("discover")
         .words([folder])
         .option("--where", [&args.condition])
         .list("--inputs", &args.inputs)

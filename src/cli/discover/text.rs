@@ -1,13 +1,13 @@
 //! Text output of `discover`, main finding first.
 
-use crate::cli::number_format::aligned;
+use crate::cli::number_format::aligned_table;
 use crate::discovery::{FinalBox, Node, SEARCHES};
 use crate::report::discovery::{DiscoveryReport, inputs, inputs::short_name};
 use folkmoot_base::format;
 
 /// Renders the report; `command` reproduces it.
 pub fn render(report: &DiscoveryReport, command: &str) -> String {
-    let mut text = finding(report) + "\n\n" + &describe_search(report) + "\n";
+    let mut text = describe_finding(report) + "\n\n" + &describe_search(report) + "\n";
     for (at, found) in report.found.boxes.iter().enumerate() {
         text += &box_section(report, at, found);
     }
@@ -16,13 +16,13 @@ pub fn render(report: &DiscoveryReport, command: &str) -> String {
     if report.tree.parting.is_none() {
         text += "  no split of the points is significant\n";
     } else {
-        branches(report, &report.tree, "  ", &mut text);
+        render_branches(report, &report.tree, "  ", &mut text);
     }
     text + &format!("\nTo reproduce: {command}\n")
 }
 
 /// The finding in one sentence.
-fn finding(report: &DiscoveryReport) -> String {
+fn describe_finding(report: &DiscoveryReport) -> String {
     let condition = &report.condition.shown;
     let everywhere = percent(report.all.density());
     let Some(found) = report.found.boxes.first() else {
@@ -76,13 +76,13 @@ fn box_section(report: &DiscoveryReport, at: usize, found: &FinalBox) -> String 
         ("  mass", percent(Some(step.mass)), "of all runs are inside".to_owned(), String::new()),
         ("  search", format::p_value(found.p), format!("p value of the box, from {SEARCHES} permutations"), String::new()),
     ];
-    text += &aligned(rows.map(|(name, value, what, held)| [name.to_owned(), value, what, held]));
+    text += &aligned_table(rows.map(|(name, value, what, held)| [name.to_owned(), value, what, held]));
     let mut limits = vec![["  limit", "p", "density without it"].map(str::to_owned)];
     for limit in &found.restrictions {
-        let words = inputs::limit(report.axis(limit.input), &found.bounds.0[limit.input], short_name);
+        let words = inputs::describe_limit(report.axis(limit.input), &found.bounds.0[limit.input], short_name);
         limits.push([format!("  {words}"), format::p_value(limit.p), percent(Some(limit.density_without))]);
     }
-    text + &aligned(limits)
+    text + &aligned_table(limits)
 }
 
 fn stop_reason(report: &DiscoveryReport) -> String {
@@ -101,13 +101,13 @@ fn stop_reason(report: &DiscoveryReport) -> String {
     }
 }
 
-fn branches(report: &DiscoveryReport, node: &Node, indent: &str, text: &mut String) {
+fn render_branches(report: &DiscoveryReport, node: &Node, indent: &str, text: &mut String) {
     let Some(parting) = &node.parting else { return };
     let axis = report.axis(parting.input);
     for (limit, way) in parting.limits.iter().zip(&parting.ways) {
-        let words = inputs::limit(axis, limit, short_name);
+        let words = inputs::describe_limit(axis, limit, short_name);
         *text += &format!("{indent}{words}: {} of {} runs\n", percent(way.tally.density()), format::count(way.tally.runs));
-        branches(report, way, &format!("{indent}    "), text);
+        render_branches(report, way, &format!("{indent}    "), text);
     }
 }
 

@@ -8,9 +8,9 @@ use crate::story::constitution::{PowerShift, Redline, Shift};
 use crate::story::words::{decisions, list};
 use folkmoot_base::format;
 
-const POWER: &str =
+const POWER_NOTE: &str =
     "Power is a group's share of the voting power across all stages (the Shapley-Shubik index), if everybody takes part.";
-const SCOPE: &str =
+const SCOPE_NOTE: &str =
     "Only the rules are compared here, not how people behave or what an adversary does; `folkmoot compare` runs both.";
 
 /// Describes the changes from the first rule set to the second.
@@ -19,14 +19,14 @@ pub fn output(scenarios: [&Scenario; 2], json: bool) -> Output<'static> {
     let [old, new] = scenarios.map(title);
     let heading = if old == new { format!("Changes to \"{old}\"") } else { format!("From \"{old}\" to \"{new}\"") };
     let text = hanging("", &heading) + &render(&report);
-    Output::of(json, || text.clone(), || &report).file("changes.txt", text.into_bytes())
+    Output::new(json, || text.clone(), || &report).file("changes.txt", text.into_bytes())
 }
 
 fn render(RuleDiffReport { changes, shifts, .. }: &RuleDiffReport) -> String {
-    let mut text = hanging("", SCOPE);
-    text.extend(shifts.iter().map(consequences));
+    let mut text = hanging("", SCOPE_NOTE);
+    text.extend(shifts.iter().map(describe_consequences));
     if shifts.iter().any(|shift| shift.power.is_some()) {
-        text += &format!("\n{}", hanging("", POWER));
+        text += &format!("\n{}", hanging("", POWER_NOTE));
     }
     if changes.is_empty() {
         return text + "\nThe text of the rules is identical.\n";
@@ -43,7 +43,7 @@ fn render(RuleDiffReport { changes, shifts, .. }: &RuleDiffReport) -> String {
     text
 }
 
-fn consequences(shift: &Shift) -> String {
+fn describe_consequences(shift: &Shift) -> String {
     let [old, new] = shift.kind.each_ref().map(|kind| decisions(kind));
     let kind = if old == new { old } else { format!("{old} (now {new})") };
     let mut text = format!("\n{}", hanging("", &format!("Consequences: {kind}, {}", shift.costs)));

@@ -1,17 +1,17 @@
 //! Lists a scenario's default values for `explain`: briefly below the rules, or each with its meaning and evidence.
 
 use super::text::hanging;
-use crate::cli::number_format::{behind, count, once};
+use crate::cli::number_format::{count, distinct, prefixed};
 use crate::scenario::{Stipulation, Warrant};
 
 /// Returns the defaults that apply to this scenario.
-fn applicable(all: &[Stipulation]) -> impl Iterator<Item = &Stipulation> {
+fn applicable_defaults(all: &[Stipulation]) -> impl Iterator<Item = &Stipulation> {
     all.iter().filter(|one| one.applies && one.warrant != Warrant::Author)
 }
 
 /// Lists the defaults that a member could verify or that have evidence, and counts the rest.
-pub fn summary(all: &[Stipulation]) -> String {
-    let keys = Stipulation::by_key(applicable(all).filter(|one| one.warrant != Warrant::Convention));
+pub fn render_summary(all: &[Stipulation]) -> String {
+    let keys = Stipulation::by_key(applicable_defaults(all).filter(|one| one.warrant != Warrant::Convention));
     let is_known = |one: &Stipulation| {
         ["attention", "context", "judging"].contains(&one.term.name.as_str()) || one.path.starts_with("exit.")
     };
@@ -25,18 +25,18 @@ pub fn summary(all: &[Stipulation]) -> String {
         let values = Stipulation::values(group, all).replace(['`', '"'], "").replace('_', " ").replace('%', " %");
         let option = group[0].term.options.iter().find(|option| option.name.replace('_', " ") == values);
         let values = option.map_or(values, |option| option.meaning.trim_end_matches('.').to_owned());
-        hanging("  - ", &format!("{gist} {taken}: {values}.{} [{}]", behind(" Evidence: ", evidence), Stipulation::key(group)))
+        hanging("  - ", &format!("{gist} {taken}: {values}.{} [{}]", prefixed(" Evidence: ", evidence), Stipulation::key(group)))
     };
-    let tables = once(others.iter().filter_map(|group| group[0].path.split('.').next())).join(", ");
+    let tables = distinct(others.iter().filter_map(|group| group[0].path.split('.').next())).join(", ");
     let rest =
-        format!("{} assumed without any source{}.", count(others.len(), "more is", "more are"), behind(", under ", &tables));
+        format!("{} assumed without any source{}.", count(others.len(), "more is", "more are"), prefixed(", under ", &tables));
     let rest =
         hanging("  ", &format!("{rest} `--defaults` explains each, and `folkmoot sensitivity` shows which of them matter."));
     format!("\nDefaults that the scenario relies on\n{}{rest}", listed.iter().map(line).collect::<String>())
 }
 
 /// Lists every applicable default, grouped by its source.
-pub fn in_full(all: &[Stipulation]) -> String {
+pub fn render_all(all: &[Stipulation]) -> String {
     let headings = [
         (Warrant::Assumption, "Defaults that are assumptions: no source measures these"),
         (Warrant::Literature, "Defaults taken from published figures"),
@@ -45,12 +45,12 @@ pub fn in_full(all: &[Stipulation]) -> String {
     let entry = |group: &Vec<&Stipulation>| {
         let Stipulation { meaning, evidence, .. } = group[0];
         let assignment = format!("{} = {}", Stipulation::key(group), Stipulation::values(group, all).replace('`', ""));
-        hanging("  - ", &assignment) + &hanging("      ", &format!("{meaning}{}", behind(" Evidence: ", evidence)))
+        hanging("  - ", &assignment) + &hanging("      ", &format!("{meaning}{}", prefixed(" Evidence: ", evidence)))
     };
     let part = |(warrant, heading): (Warrant, &str)| {
         let entries: String =
-            Stipulation::by_key(applicable(all).filter(|one| one.warrant == warrant)).iter().map(entry).collect();
-        behind(&format!("\n{heading}\n"), &entries)
+            Stipulation::by_key(applicable_defaults(all).filter(|one| one.warrant == warrant)).iter().map(entry).collect();
+        prefixed(&format!("\n{heading}\n"), &entries)
     };
     headings.map(part).concat().trim_start().to_owned()
 }

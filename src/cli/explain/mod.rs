@@ -92,26 +92,28 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
         title: text::title(&scenario),
         question: "Which route does a proposal take?".to_owned(),
         note: "Steps are numbered as in the text of the rules, which has them in full.".to_owned(),
-        command: &Line::of("explain").words([args.scenario.display()]).sets(&args.sets).0,
+        command: &Line::new("explain").words([args.scenario.display()]).sets(&args.sets).0,
         drawn: Chart::Routes(&report.annex.routes),
     };
-    finish(documents(args, &scenario, &report).picture("routes", diagram))
+    finish(render_documents(args, &scenario, &report).picture("routes", diagram))
 }
 
 /// Renders every format as a file, and selects the one to print.
-fn documents<'a>(args: &Args, scenario: &Scenario, report: &ExplainReport) -> Output<'a> {
+fn render_documents<'a>(args: &Args, scenario: &Scenario, report: &ExplainReport) -> Output<'a> {
     let (values, routes) = (&report.annex.values, mermaid(&report.annex.routes));
-    let (plain, articles) =
-        (text::plain(scenario, report) + &defaults::summary(values), text::markdown(scenario, &report.chapters));
+    let (plain, articles) = (
+        text::render_plain(scenario, report) + &defaults::render_summary(values),
+        text::render_markdown(scenario, &report.chapters),
+    );
     let note = "The diagram is an aid to reading; only the articles are binding.";
     let constitution = format!("{articles}\n## Annex. The route of a proposal\n\n{note}\n\n```mermaid\n{routes}```\n");
     let nested = articles.replace("\n## ", "\n#### ");
     let nested = nested.split_once("\n\n").map_or("", |(_title, articles)| articles);
-    let mut output = Output::of(args.json, || plain.clone(), || report).file("explanation.txt", plain.into_bytes());
+    let mut output = Output::new(args.json, || plain.clone(), || report).file("explanation.txt", plain.into_bytes());
     for (is_selected, name, text) in [
         (args.markdown, "constitution.md", constitution),
         (args.annex.mermaid, "routes.mmd", routes),
-        (args.annex.defaults, "defaults.txt", defaults::in_full(values)),
+        (args.annex.defaults, "defaults.txt", defaults::render_all(values)),
         (args.annex.odd, "odd.md", crate::odd::describe(scenario, values, nested)),
     ] {
         if is_selected {

@@ -7,11 +7,11 @@ use crate::story::constitution::Chapter;
 use crate::text::{capital, visible, width};
 use folkmoot_model::markdown::literal;
 
-const PREMISE: &str =
+const POWER_CAVEAT: &str =
     "\"Power\" assumes that everybody takes part. If some are absent, fewer may be able to pass or block a proposal.";
 
 /// Every chapter, and after each kind of decision what follows from its rules.
-pub fn plain(scenario: &Scenario, report: &ExplainReport) -> String {
+pub fn render_plain(scenario: &Scenario, report: &ExplainReport) -> String {
     let mut text = hanging("", &title(scenario));
     for chapter in &report.chapters {
         text += &format!("\n{}", hanging("", &chapter.title));
@@ -26,11 +26,11 @@ pub fn plain(scenario: &Scenario, report: &ExplainReport) -> String {
             text += &hanging("    Power: ", &prospect.control);
         }
     }
-    text + "\n" + &hanging("", PREMISE)
+    text + "\n" + &hanging("", POWER_CAVEAT)
 }
 
 /// Renders the rules as numbered articles, one line per paragraph.
-pub fn markdown(scenario: &Scenario, chapters: &[Chapter]) -> String {
+pub fn render_markdown(scenario: &Scenario, chapters: &[Chapter]) -> String {
     let mut text = format!("# Decision rules: {}\n", literal(&title(scenario)));
     for (number, chapter) in (1..).zip(chapters) {
         text += &format!("\n## Article {number}. {}\n", literal(&chapter.title));

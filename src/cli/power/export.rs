@@ -3,7 +3,7 @@
 use super::sheet::{INDICES, Sheet};
 use super::stages::AtRest;
 use super::text;
-use crate::cli::number_format::header;
+use crate::cli::number_format::header_row;
 use crate::cli::{Failure, Output, messages};
 use crate::export::{Chart, Dot, Picture};
 use crate::folder::{csv_table, refuse_old, refuse_results, stems, write_new};
@@ -39,7 +39,7 @@ pub fn write_plot(sheet: &Sheet, path: &Path, command: &str) -> Result<(), Failu
 ///
 /// # Errors
 /// When a run or a sweep has its results there, and when one of the files is there already, without `force`.
-pub fn attach<'r>(
+pub fn attach_files<'r>(
     output: Output<'r>,
     PowerReport { whole_way, stages, .. }: &'r PowerReport,
     folder: &Path,
@@ -52,7 +52,7 @@ pub fn attach<'r>(
     if cfg!(feature = "plots") {
         for (stage, stem) in stages.iter().zip(stems("weight_and_power", stages.iter().map(AtRest::names))) {
             let Ok(sheet) = &stage.found else { continue };
-            if all_coincide(&dots(sheet)) {
+            if all_coincide(&seat_dots(sheet)) {
                 unplotted.push(format!("{} / {}", stage.kind, stage.stage));
                 continue;
             }
@@ -78,7 +78,7 @@ fn all_coincide(dots: &[Dot]) -> bool {
 }
 
 /// A dot for every seat of which weight and power are known.
-fn dots(sheet: &Sheet) -> Vec<Dot<'_>> {
+fn seat_dots(sheet: &Sheet) -> Vec<Dot<'_>> {
     let dot = |seat: usize| {
         let banzhaf = sheet.power.banzhaf.normalised.as_ref()?[seat];
         let weight = sheet.share(seat)?;
@@ -88,13 +88,13 @@ fn dots(sheet: &Sheet) -> Vec<Dot<'_>> {
 }
 
 fn seat_plot<'s>(sheet: &'s Sheet, subject: &str, command: &'s str) -> Picture<'s> {
-    let dots = dots(sheet);
-    let (title, question, note) = (title(&dots), format!("{subject}: {}", sheet.rule()), text::method(sheet));
+    let dots = seat_dots(sheet);
+    let (title, question, note) = (plot_title(&dots), format!("{subject}: {}", sheet.rule()), text::describe_method(sheet));
     Picture { title, question, note, command, drawn: Chart::Seats(dots) }
 }
 
 /// Whose power differs most from its weight, if the difference is significant.
-fn title(dots: &[Dot]) -> String {
+fn plot_title(dots: &[Dot]) -> String {
     const MIN_DIFFERENCE: f64 = 0.01;
     let apart = |dot: &&Dot| (dot.banzhaf.low - dot.weight).max(dot.weight - dot.banzhaf.high);
     let most = dots.iter().max_by(|one, other| apart(one).total_cmp(&apart(other))).filter(|dot| apart(dot) > MIN_DIFFERENCE);
@@ -113,13 +113,13 @@ const ROUTE_COLUMNS: &str = "kind,cost_above,cost_at_most,team,proposer,players,
 
 /// Builds `power.csv`, with one row per stage, body and seat. An empty cell is an unknown value.
 fn stage_table(stages: &[AtRest]) -> Vec<u8> {
-    let mut rows = vec![header(STAGE_COLUMNS)];
+    let mut rows = vec![header_row(STAGE_COLUMNS)];
     for stage in stages {
         let Ok(sheet) = &stage.found else { continue };
         for (seat, name) in sheet.names.iter().enumerate() {
             let group = sheet.groups.iter().find(|group| group.seats.contains(&seat)).map_or("", |group| &group.name);
             let names = [&stage.kind, &stage.stage, stage.mechanism, stage.body.as_deref().unwrap_or_default(), group, name];
-            let weight = [sheet.votes(sheet.weights[seat].into()), cell(sheet.share(seat))];
+            let weight = [sheet.votes(sheet.weights[seat].into()), optional_cell(sheet.share(seat))];
             // Only the first three indices have columns for their intervals.
             let indices = sheet.indices(seat).map(estimate_cells);
             let indices = indices[..3].iter().flatten().chain(indices[3..].iter().map(|[value, ..]| value)).cloned();
@@ -133,17 +133,18 @@ fn stage_table(stages: &[AtRest]) -> Vec<u8> {
 /// Builds `whole_way.csv`, with one row per group and member of each game. An empty cell does not apply or is unknown.
 fn route_table(routes: &[RoutePower]) -> Vec<u8> {
     let indices = INDICES[..5].iter().flat_map(|name| ["", "_low", "_high"].map(|end| format!("{name}{end}")));
-    let mut rows = vec![header(ROUTE_COLUMNS).into_iter().chain(indices).collect::<Vec<String>>()];
+    let mut rows = vec![header_row(ROUTE_COLUMNS).into_iter().chain(indices).collect::<Vec<String>>()];
     for route in routes {
-        let [above, at_most] = [route.cost.above, route.cost.at_most].map(|limit| cell(limit.map(Money::major)));
-        let case = [route.kind.clone(), above, at_most, cell(route.team.as_ref()), cell(route.proposer.as_ref())];
+        let [above, at_most] = [route.cost.above, route.cost.at_most].map(|limit| optional_cell(limit.map(Money::major)));
+        let case =
+            [route.kind.clone(), above, at_most, optional_cell(route.team.as_ref()), optional_cell(route.proposer.as_ref())];
         let electing = route.election.iter().flat_map(|election| &election.power).map(|power| ("electors", power));
         for (players, power) in route.power.iter().map(|power| ("holders", power)).chain(electing) {
-            let [carry, stop] = [&power.carry, &power.stop].map(|can| cell(can.is_proven.then_some(can.smallest.len())));
+            let [carry, stop] = [&power.carry, &power.stop].map(|can| optional_cell(can.is_proven.then_some(can.smallest.len())));
             let game = [players.to_owned(), method_cell(power.method), carry, stop];
             for player in power.groups.iter().chain(&power.parties) {
                 let [carries, stops] = [player.carries_alone, player.stops_alone].map(|can| can.to_string());
-                let who = [player.group.clone(), cell(player.party.as_ref()), carries, stops];
+                let who = [player.group.clone(), optional_cell(player.party.as_ref()), carries, stops];
                 rows.push([&case[..], &game, &who, player.estimates().map(estimate_cells).as_flattened()].concat());
             }
         }
@@ -151,7 +152,7 @@ fn route_table(routes: &[RoutePower]) -> Vec<u8> {
     csv_table(rows)
 }
 
-fn cell(value: Option<impl ToString>) -> String {
+fn optional_cell(value: Option<impl ToString>) -> String {
     value.map_or_else(String::new, |value| value.to_string())
 }
 

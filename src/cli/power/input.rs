@@ -40,7 +40,7 @@ pub fn parse_weights(weights: &str, names: Option<&str>) -> Result<Vec<Seat>, Fa
         seats.push((name, parse_votes(votes, &place)?));
     }
     if let Some(names) = names {
-        rename(&mut seats, names, weights.contains('='))?;
+        apply_names(&mut seats, names, weights.contains('='))?;
     }
     let names: Vec<&str> = seats.iter().map(|(name, _)| name.as_str()).collect();
     if let Some((_, again)) = repeated(&names).first() {
@@ -71,7 +71,7 @@ fn check_commas(weights: &str) -> Result<(), Failure> {
     Err(Failure::wrong("--weights", &format!("`{head},{tail}`"), "votes without a thousands separator", &hint))
 }
 
-fn rename(seats: &mut [Seat], names: &str, named: bool) -> Result<(), Failure> {
+fn apply_names(seats: &mut [Seat], names: &str, named: bool) -> Result<(), Failure> {
     let names: Vec<&str> = names.split(',').map(str::trim).collect();
     if named {
         let found = "names in `--weights` too";
@@ -90,13 +90,13 @@ fn rename(seats: &mut [Seat], names: &str, named: bool) -> Result<(), Failure> {
 pub type Electorate = (Vec<Seat>, VoteUnit);
 
 /// Columns of a table that can hold the votes, in order of preference.
-const VOTES: [&str; 3] = ["weight", "tokens", "pledge"];
+const VOTE_COLUMNS: [&str; 3] = ["weight", "tokens", "pledge"];
 
 /// Parses one value of `--columns`.
-pub fn column(text: &str) -> Result<(String, String), String> {
+pub fn parse_column(text: &str) -> Result<(String, String), String> {
     match text.split_once('=').map(|(known, heading)| (known.trim(), heading.trim().to_owned())) {
         Some(("name", heading)) => Ok(("name".to_owned(), heading)),
-        Some((known, heading)) if VOTES.contains(&known) => Ok(("weight".to_owned(), heading)),
+        Some((known, heading)) if VOTE_COLUMNS.contains(&known) => Ok(("weight".to_owned(), heading)),
         _ => Err("expected `name=COLUMN` or `tokens=COLUMN`".to_owned()),
     }
 }
@@ -110,9 +110,9 @@ pub fn read_table(file: &Path, columns: &[(String, String)]) -> Result<Electorat
     let columns: Vec<(&str, &str)> = columns.iter().map(|(known, heading)| (known.as_str(), heading.as_str())).collect();
     let chosen = Chosen { columns: &columns, example: "--columns tokens=Balance" };
     let mut register = Register::read_with(file, &place, &["name", "weight", "tokens", "pledge"], chosen)?;
-    let candidates: Vec<usize> = VOTES.into_iter().filter_map(|name| register.column(name)).collect();
+    let candidates: Vec<usize> = VOTE_COLUMNS.into_iter().filter_map(|name| register.column(name)).collect();
     let Some(&weight) = candidates.first() else {
-        report(register.problems())?;
+        report_problems(register.problems())?;
         let headings: Vec<&str> = (0..register.columns().len()).map(|at| register.heading(at)).collect();
         let hint = format!("choose one with `--columns tokens={}`", register.meant_as("tokens").unwrap_or("COLUMN"));
         let found = format!("the columns `{}`", headings.join(","));
@@ -138,7 +138,7 @@ pub fn read_table(file: &Path, columns: &[(String, String)]) -> Result<Electorat
         );
         problems.push(Problem::of_file(&place, format!("counting `{}` as votes", register.heading(weight))).hint(hint).note());
     }
-    report(problems)?;
+    report_problems(problems)?;
     if seats.is_empty() {
         return Err(Failure::wrong(&place, "no rows below the header", "at least one seat", "write one seat per line: `Acme,5`"));
     }
@@ -147,7 +147,7 @@ pub fn read_table(file: &Path, columns: &[(String, String)]) -> Result<Electorat
 }
 
 /// Fails with the errors if there are any, and otherwise prints the warnings and notes.
-fn report(problems: Vec<Problem>) -> Result<(), Failure> {
+fn report_problems(problems: Vec<Problem>) -> Result<(), Failure> {
     let (errors, others): (Vec<Problem>, Vec<Problem>) =
         problems.into_iter().partition(|problem| problem.severity == Severity::Error);
     if !errors.is_empty() {
@@ -202,7 +202,7 @@ fn votes_hint(text: &str) -> &'static str {
 ///
 /// # Errors
 /// A quota that is missing or makes no game.
-pub fn sheet((seats, unit): Electorate, quota: Option<&str>, seed: u64) -> Result<Sheet, Failure> {
+pub fn compute_sheet((seats, unit): Electorate, quota: Option<&str>, seed: u64) -> Result<Sheet, Failure> {
     let (names, weights): (Vec<String>, Vec<u64>) = seats.into_iter().unzip();
     let total = weights.iter().copied().map(u128::from).sum();
     if total == 0 {

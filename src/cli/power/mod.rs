@@ -73,7 +73,7 @@ pub struct Args {
     #[arg(long, value_name = "FILE.csv", conflicts_with = "scenario")]
     file: Option<PathBuf>,
     /// The columns of `--file` to read: `tokens=Balance`, `name=Holder`
-    #[arg(long, value_name = "KEY=COLUMN,...", value_delimiter = ',', value_parser = input::column, requires = "file")]
+    #[arg(long, value_name = "KEY=COLUMN,...", value_delimiter = ',', value_parser = input::parse_column, requires = "file")]
     columns: Vec<(String, String)>,
     /// Names of the seats, in the order of `--weights`
     #[arg(long, value_name = "NAME,...", requires = "weights")]
@@ -120,11 +120,11 @@ fn run_weights(args: &Args) -> Result<ExitCode, Failure> {
             return Err(Failure::wrong("the command line", "neither", "`--weights`, `--file` or a scenario", hint));
         }
     };
-    let sheet = input::sheet(given, args.quota.as_deref(), args.seed.unwrap_or(DEFAULT_SEED))?;
+    let sheet = input::compute_sheet(given, args.quota.as_deref(), args.seed.unwrap_or(DEFAULT_SEED))?;
     args.out.iter().try_for_each(|path| export::check_plot_path(path, args.force))?;
-    Output::of(args.json, || text::render_sheet(&sheet, &[], &str::to_owned), || &sheet).print()?;
+    Output::new(args.json, || text::render_sheet(&sheet, &[], &str::to_owned), || &sheet).print()?;
     if let Some(path) = &args.out {
-        export::write_plot(&sheet, path, &command(args))?;
+        export::write_plot(&sheet, path, &reproducing_command(args))?;
         messages::say(&format!("plot: {}", path.display()));
     }
     Ok(ExitCode::SUCCESS)
@@ -133,14 +133,14 @@ fn run_weights(args: &Args) -> Result<ExitCode, Failure> {
 fn run_scenario(args: &Args, path: &std::path::Path) -> Result<ExitCode, Failure> {
     let scenario = scenario::load(path, &scenario::with_seed(&args.sets, args.seed))?;
     let report = PowerReport::new(&scenario);
-    let output = Output::of(args.json, || scenario_text::render_report(&scenario, &report), || &report);
+    let output = Output::new(args.json, || scenario_text::render_report(&scenario, &report), || &report);
     let Some(folder) = &args.out else { return output.print() };
-    export::attach(output, &report, folder, args.force, &command(args))?.deliver(folder, folder)
+    export::attach_files(output, &report, folder, args.force, &reproducing_command(args))?.deliver(folder, folder)
 }
 
 /// Returns the command that reproduces the result, without `--out`.
-fn command(args: &Args) -> String {
-    let line = Line::of("power").words(args.scenario.as_deref().map(file_name)).sets(&args.sets);
+fn reproducing_command(args: &Args) -> String {
+    let line = Line::new("power").words(args.scenario.as_deref().map(file_name)).sets(&args.sets);
     let line = line.option("--file", args.file.as_deref().map(file_name)).option("--weights", &args.weights);
     let line = line.option("--columns", args.columns.iter().map(|(known, heading)| format!("{known}={heading}")));
     line.option("--names", &args.names).option("--quota", &args.quota).option("--seed", args.seed).0

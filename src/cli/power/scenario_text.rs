@@ -1,7 +1,7 @@
 //! Text output of `power` for a scenario: power over whole routes, then by stage.
 
 use super::text::{index, label, render_sheet};
-use crate::cli::number_format::{aligned, header};
+use crate::cli::number_format::{aligned_table, header_row};
 use crate::cli::trace_text::{wrapped, wrapped_after};
 use crate::power::{Estimate, Method};
 use crate::report::power::PowerReport;
@@ -12,7 +12,7 @@ use crate::text::message_line;
 use crate::units::Money;
 use folkmoot_base::format::{exact_money, whole_percent};
 
-const PREMISE: &str = "A coalition can carry a proposal if the proposal passes even when all other members vote against it and \
+const COALITION_NOTE: &str = "A coalition can carry a proposal if the proposal passes even when all other members vote against it and \
     their objections are upheld. A coalition can stop a proposal if all other members together cannot carry it. A member with \
     several seats uses them all in the same way. Not considered: staying away to break a quorum, who may submit proposals, who \
     speaks first, and whether the money is available.";
@@ -21,10 +21,10 @@ const PREMISE: &str = "A coalition can carry a proposal if the proposal passes e
 const TOO_UNCERTAIN: &str = "too uncertain";
 
 /// Most members of a group that have a row each.
-const ROWS: usize = 10;
+const MAX_MEMBER_ROWS: usize = 10;
 
 /// One sentence on the largest requests of the kind that decides on most money; `None` where they make no game.
-fn finding(scenario: &Scenario, routes: &[RoutePower]) -> Option<String> {
+fn describe_finding(scenario: &Scenario, routes: &[RoutePower]) -> Option<String> {
     let kind = &scenario.kinds[scenario.sources[scenario.dearest_source()?.idx()].kind.idx()].name;
     let route = routes.iter().find(|route| route.kind == *kind && route.cost.at_most.is_none())?;
     let GamePower { groups, parties, carry, stop, method, .. } = route.power.as_ref()?;
@@ -34,7 +34,7 @@ fn finding(scenario: &Scenario, routes: &[RoutePower]) -> Option<String> {
     let major = major.map_or_else(String::new, |(it, share)| {
         format!("; {about}{} of the power (Shapley) is held by the {}", whole_percent(share.value), scenario.called(&it.group))
     });
-    let (what, n) = (decisions(&scenario.called(kind)) + &qualifiers(scenario, route), parties.len());
+    let (what, n) = (decisions(&scenario.called(kind)) + &route_qualifiers(scenario, route), parties.len());
     let [carry, stop] = [carry, stop].map(|can| can.smallest.len());
     let sentence = format!(
         "In {what}, {carry} of the {n} members with a say can carry a proposal against all others and {stop} can stop it{major}."
@@ -44,14 +44,17 @@ fn finding(scenario: &Scenario, routes: &[RoutePower]) -> Option<String> {
 
 /// Renders a scenario's report: the main finding, each route, and then each stage.
 pub fn render_report(scenario: &Scenario, report: &PowerReport) -> String {
-    let mut text = finding(scenario, &report.whole_way).unwrap_or_default();
+    let mut text = describe_finding(scenario, &report.whole_way).unwrap_or_default();
     text += &format!("{}\n{}\n", scenario.name, scenario.question);
     text += &format!("Members and weights are taken from the start of replicate 0, seed {}.\n", scenario.seed);
-    text += &format!("\nPOWER ACROSS ALL STAGES\n{}", wrapped(PREMISE, ""));
+    text += &format!("\nPOWER ACROSS ALL STAGES\n{}", wrapped(COALITION_NOTE, ""));
     for route in &report.whole_way {
-        text +=
-            &format!("\n{}{}", wrapped_after("", &message_line(&heading(scenario, route)), "  "), wrapped(&route.in_words, ""));
-        text.extend(route.power.iter().map(|power| rows(scenario, power, &route.notes)));
+        text += &format!(
+            "\n{}{}",
+            wrapped_after("", &message_line(&route_heading(scenario, route)), "  "),
+            wrapped(&route.in_words, "")
+        );
+        text.extend(route.power.iter().map(|power| power_table(scenario, power, &route.notes)));
         text.extend(route.election.iter().map(|election| election_text(scenario, election)));
     }
     text += "\nSTAGE BY STAGE\nEach stage on its own, assuming that every member votes for or against.\n";
@@ -67,7 +70,7 @@ pub fn render_report(scenario: &Scenario, report: &PowerReport) -> String {
 }
 
 /// `, above €2,000, of research`.
-fn qualifiers(scenario: &Scenario, route: &RoutePower) -> String {
+fn route_qualifiers(scenario: &Scenario, route: &RoutePower) -> String {
     let limit = |word: &str, cost: Money| format!(", {word} {}", exact_money(&scenario.currency, cost));
     let limits = [
         route.cost.above.filter(|cost| cost.0 > 0).map(|cost| limit("above", cost)),
@@ -76,8 +79,8 @@ fn qualifiers(scenario: &Scenario, route: &RoutePower) -> String {
     limits.into_iter().chain([route.team.as_ref().map(|team| format!(", from {}", scenario.called(team)))]).flatten().collect()
 }
 
-fn heading(scenario: &Scenario, route: &RoutePower) -> String {
-    let what = scenario.called(&route.kind) + &qualifiers(scenario, route);
+fn route_heading(scenario: &Scenario, route: &RoutePower) -> String {
+    let what = scenario.called(&route.kind) + &route_qualifiers(scenario, route);
     match &route.stages.iter().map(|stage| scenario.called(stage)).collect::<Vec<_>>()[..] {
         [] => format!("{what}: no stage"),
         [only] => format!("{what}: stage {only}"),
@@ -94,17 +97,21 @@ fn election_text(scenario: &Scenario, election: &ElectionPower) -> String {
     let text =
         format!("Power through elections: assume that those elected vote as their voters wish. {worth}{}", election.in_words);
     let notes = ["both sides find candidates", "a tied election goes against the proposal"];
-    format!("\n{}{}", wrapped(&text, ""), election.power.as_ref().map_or_else(String::new, |power| rows(scenario, power, &notes)))
+    format!(
+        "\n{}{}",
+        wrapped(&text, ""),
+        election.power.as_ref().map_or_else(String::new, |power| power_table(scenario, power, &notes))
+    )
 }
 
 /// Group by group, each followed by its strongest members.
-fn rows(scenario: &Scenario, power: &GamePower, notes: &[&str]) -> String {
+fn power_table(scenario: &Scenario, power: &GamePower, notes: &[&str]) -> String {
     let row = |name: String, player: &Player| {
-        let [absolute, banzhaf, shapley, prevent, initiate] = player.estimates().map(figure);
+        let [absolute, banzhaf, shapley, prevent, initiate] = player.estimates().map(format_estimate);
         let is_vague = player.indices.banzhaf.is_some_and(|share| share.high > 2.0 * share.value);
         vec![name, absolute, if is_vague { TOO_UNCERTAIN.to_owned() } else { banzhaf }, shapley, prevent, initiate]
     };
-    let mut rows = vec![header("who,absolute,Banzhaf,Shapley,prevent,initiate")];
+    let mut rows = vec![header_row("who,absolute,Banzhaf,Shapley,prevent,initiate")];
     for (group, members) in power.groups.iter().zip(power.parties.chunk_by(|one, other| one.group == other.group)) {
         let (n, is_summed) = (members.len(), members.len() > 1 && power.groups.len() > 1);
         let margin = if is_summed { "  " } else { "" };
@@ -117,19 +124,23 @@ fn rows(scenario: &Scenario, power: &GamePower, notes: &[&str]) -> String {
         let mut members: Vec<&Player> = members.iter().collect();
         members.sort_by(|one, other| other.indices.shapley_shubik.value.total_cmp(&one.indices.shapley_shubik.value));
         let name = |member: &Player| format!("{margin}{}", label(scenario, member.party.as_deref().unwrap_or_default()));
-        rows.extend(members.iter().take(ROWS).map(|member| row(name(member), member)));
-        rows.extend((n > ROWS).then(|| vec![format!("{margin}and {} more", n - ROWS)]));
+        rows.extend(members.iter().take(MAX_MEMBER_ROWS).map(|member| row(name(member), member)));
+        rows.extend((n > MAX_MEMBER_ROWS).then(|| vec![format!("{margin}and {} more", n - MAX_MEMBER_ROWS)]));
     }
     let method = match power.method {
         Method::Exact => "exact".to_owned(),
         Method::Sampled { draws } => format!("{draws} coalitions and orders drawn, ± covers the 95 % interval"),
     };
     let notes: String = notes.iter().map(|note| format!("; {note}")).collect();
-    format!("\n{}{}", aligned(rows), wrapped(&format!("power to act {}; {method}{notes}", figure(Some(power.act))), ""))
+    format!(
+        "\n{}{}",
+        aligned_table(rows),
+        wrapped(&format!("power to act {}; {method}{notes}", format_estimate(Some(power.act))), "")
+    )
 }
 
 /// What is sampled has the digits that its interval leaves, and the longer side of that, rounded up.
-fn figure(estimate: Option<Estimate>) -> String {
+fn format_estimate(estimate: Option<Estimate>) -> String {
     match estimate {
         None => "-".to_owned(),
         Some(Estimate { value, low, high }) if low < high => {

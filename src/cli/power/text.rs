@@ -1,16 +1,16 @@
 //! Text output of `power`: a row per seat, a row per group, and figures for the whole body.
 
 use super::sheet::Sheet;
-use crate::cli::number_format::{aligned, header};
+use crate::cli::number_format::{aligned_table, header_row};
 use crate::power::BigUint;
 use crate::scenario::Scenario;
 
 /// Most rows of a table; of more seats only the heaviest are shown.
 const MAX_ROWS: usize = 40;
-const HEAVIEST: usize = 20;
+const MAX_LISTED_SEATS: usize = 20;
 
 /// Above the columns of a seat; the last eight are the indices.
-const HEADER: &str = "seat,weight,share,swings,absolute,Banzhaf,Shapley,prevent,initiate,Deegan-Packel,Holler,Johnston";
+const SEAT_COLUMNS: &str = "seat,weight,share,swings,absolute,Banzhaf,Shapley,prevent,initiate,Deegan-Packel,Holler,Johnston";
 
 /// From the name of a seat or group in tables for programs to that for people.
 type Label<'l> = &'l dyn Fn(&str) -> String;
@@ -26,19 +26,26 @@ pub fn label(scenario: &Scenario, name: &str) -> String {
 /// Renders one body; `notes` say what its indices leave out.
 pub fn render_sheet(sheet: &Sheet, notes: &[&str], label: Label) -> String {
     let notes: String = notes.iter().map(|note| format!("; {note}")).collect();
-    format!("{}{notes}\n\n{}{}\n{}", sheet.rule(), seats(sheet, label), groups(sheet, label), body_figures(sheet, label))
+    format!(
+        "{}{notes}\n\n{}{}\n{}",
+        sheet.rule(),
+        seat_table(sheet, label),
+        group_table(sheet, label),
+        body_figures(sheet, label)
+    )
 }
 
-fn seats(sheet: &Sheet, label: Label) -> String {
+fn seat_table(sheet: &Sheet, label: Label) -> String {
     let mut runs = equal_seats(sheet);
     let mut omitted = String::new();
     if runs.len() > MAX_ROWS {
-        omitted = format!("and {} more rows, in order of weight; `--json` lists all\n", runs.len() - HEAVIEST);
+        omitted = format!("and {} more rows, in order of weight; `--json` lists all\n", runs.len() - MAX_LISTED_SEATS);
         // The sort is stable: among equal weights the earlier seat stays first.
         runs.sort_by_key(|seats| std::cmp::Reverse(sheet.weights[seats.start]));
-        runs.truncate(HEAVIEST);
+        runs.truncate(MAX_LISTED_SEATS);
     }
-    aligned(std::iter::once(header(HEADER)).chain(runs.iter().map(|seats| row(sheet, seats, label)))) + &omitted
+    aligned_table(std::iter::once(header_row(SEAT_COLUMNS)).chain(runs.iter().map(|seats| seat_row(sheet, seats, label))))
+        + &omitted
 }
 
 /// Finds the runs of adjacent seats that share a row: numbered members of one group with equal weight and power.
@@ -56,7 +63,7 @@ fn equal_seats(sheet: &Sheet) -> Vec<std::ops::Range<usize>> {
     runs.map(|run| run[0]..run[0] + run.len()).collect()
 }
 
-fn row(sheet: &Sheet, seats: &std::ops::Range<usize>, label: Label) -> Vec<String> {
+fn seat_row(sheet: &Sheet, seats: &std::ops::Range<usize>, label: Label) -> Vec<String> {
     let seat = seats.start;
     let whole_group = sheet.groups.iter().find(|group| group.seats == *seats);
     let name = match (seats.len(), whole_group) {
@@ -65,7 +72,7 @@ fn row(sheet: &Sheet, seats: &std::ops::Range<usize>, label: Label) -> Vec<Strin
         (n, None) => format!("{} and {} more, each", label(&sheet.names[seat]), n - 1),
     };
     let counts = sheet.power.banzhaf.counts.as_ref();
-    let swings = counts.map_or_else(|| "-".to_owned(), |counts| count(&counts.swings[seat]));
+    let swings = counts.map_or_else(|| "-".to_owned(), |counts| format_swings(&counts.swings[seat]));
     let indices = sheet.indices(seat).map(|index| index_cell(index.map(|index| index.value)));
     [name, sheet.votes(sheet.weights[seat].into()), index_cell(sheet.share(seat)), swings].into_iter().chain(indices).collect()
 }
@@ -76,7 +83,7 @@ fn index_cell(value: Option<f64>) -> String {
 }
 
 /// Shares summed by group, where that says more than the seats do.
-fn groups(sheet: &Sheet, label: Label) -> String {
+fn group_table(sheet: &Sheet, label: Label) -> String {
     if sheet.groups.len() < 2 || sheet.groups.iter().all(|group| group.seats.len() == 1) {
         return String::new();
     }
@@ -85,7 +92,7 @@ fn groups(sheet: &Sheet, label: Label) -> String {
         let [weight, banzhaf, shapley] = sheet.together(group).map(index_cell);
         [label(&group.name), group.seats.len().to_string(), weight, banzhaf, shapley]
     });
-    format!("\n{}", aligned(std::iter::once(header).chain(rows)))
+    format!("\n{}", aligned_table(std::iter::once(header).chain(rows)))
 }
 
 /// Lists the figures that describe the whole body.
@@ -103,21 +110,21 @@ fn body_figures(sheet: &Sheet, label: Label) -> String {
     }
     let named = |seats: &[usize]| name_list(seats.iter().map(|&seat| label(&sheet.names[seat])).collect());
     let dummies = power.dummies.as_ref().map_or_else(|| "cannot be identified by sampling".to_owned(), |dummies| named(dummies));
-    let lines = [("dummies", dummies), ("blockers", named(&power.blockers)), ("method", method(sheet))];
+    let lines = [("dummies", dummies), ("blockers", named(&power.blockers)), ("method", describe_method(sheet))];
     let lines = lines.map(|(name, what)| format!("{name:14}  {what}\n"));
-    aligned(rows.into_iter().map(|[name, value, what]| [format!("{name:14}"), value, what])) + &lines.concat()
+    aligned_table(rows.into_iter().map(|[name, value, what]| [format!("{name:14}"), value, what])) + &lines.concat()
 }
 
 fn name_list<S: std::borrow::Borrow<str>>(names: Vec<S>) -> String {
     match names.len() {
         0 => "none".to_owned(),
-        1..=HEAVIEST => names.join(", "),
-        many => format!("{} and {} more", names[..HEAVIEST].join(", "), many - HEAVIEST),
+        1..=MAX_LISTED_SEATS => names.join(", "),
+        many => format!("{} and {} more", names[..MAX_LISTED_SEATS].join(", "), many - MAX_LISTED_SEATS),
     }
 }
 
 /// How the numbers were found.
-pub fn method(sheet: &Sheet) -> String {
+pub fn describe_method(sheet: &Sheet) -> String {
     let Some((coalitions, orders)) = sheet.draws() else {
         return match sheet.body.n_players() {
             few if few < 64 => format!("exact, over all {} coalitions", 1_u64 << few),
@@ -144,7 +151,7 @@ pub fn index(value: f64) -> String {
 }
 
 /// A count in full up to twelve digits.
-fn count(swings: &BigUint) -> String {
+fn format_swings(swings: &BigUint) -> String {
     let text = swings.to_string();
     match text.len() {
         0..=12 => text,
@@ -163,8 +170,8 @@ mod tests {
         {
             assert_eq!(index(value), text);
         }
-        assert_eq!(count(&BigUint::from(123_456_789_012_u64)), "123456789012");
-        assert_eq!(count(&BigUint::from(1_234_567_890_123_u64)), "1.234e12");
+        assert_eq!(format_swings(&BigUint::from(123_456_789_012_u64)), "123456789012");
+        assert_eq!(format_swings(&BigUint::from(1_234_567_890_123_u64)), "1.234e12");
     }
 
     #[test]

@@ -7,7 +7,7 @@ use crate::story::words::joined;
 use folkmoot_base::format;
 
 /// The metrics of harm and their wording. The first that has a value is stated with and without the rule.
-const HARM: [(&str, &str); 2] = [
+const HARM_METRICS: [(&str, &str); 2] = [
     ("harm_passed_share_adversary", "dishonest proposals are paid"),
     ("harm_passed_share_honest", "harmful honest proposals are carried out"),
 ];
@@ -61,13 +61,13 @@ fn significance(paired: &Paired) -> Significance {
 }
 
 /// The whole answer, in sentences; `rules` are paths, `differences` are of the runs with the rule less those without it.
-pub fn answer(rules: &[String], differences: &[(String, Paired)]) -> String {
+pub fn describe_rule_effect(rules: &[String], differences: &[(String, Paired)]) -> String {
     let name = |path: &String| format!("`{}`", path.rsplit('.').next().unwrap_or_default());
     let rule = rules.iter().map(name).collect::<Vec<String>>().join(" and ");
     let of = |id: &str| differences.iter().find(|(metric, _)| metric == id).map(|(_, paired)| *paired);
-    let harm = HARM.iter().find_map(|(id, what)| Some((*id, *what, of(id)?)));
+    let harm = HARM_METRICS.iter().find_map(|(id, what)| Some((*id, *what, of(id)?)));
     let others = SIDE_EFFECTS.iter().filter(|besides| harm.is_none_or(|(id, ..)| id != besides.0));
-    let besides: Vec<_> = others.flat_map(|besides| effects(besides, differences)).collect();
+    let besides: Vec<_> = others.flat_map(|besides| side_effect_differences(besides, differences)).collect();
     let mut all = besides.iter().map(|(_, paired)| paired).chain(harm.iter().map(|(.., paired)| paired)).peekable();
     let Some(runs) = all.peek().map(|paired| paired.n) else { return format!("No run measures the effect of {rule}.") };
     if all.all(|paired| significance(paired) == Significance::Identical) {
@@ -103,7 +103,7 @@ pub fn answer(rules: &[String], differences: &[(String, Paired)]) -> String {
 type Wording = (String, f64, [String; 2]);
 
 /// Returns the differences in one of [`SIDE_EFFECTS`] with their wording. Waits by kind of decision replace the wait over all kinds.
-fn effects(
+fn side_effect_differences(
     &(id, called, factor, sentences): &(&str, &str, f64, [&str; 2]),
     differences: &[(String, Paired)],
 ) -> Vec<(Wording, Paired)> {
@@ -149,9 +149,9 @@ mod tests {
     /// Metrics with their values without the rule and with it, run by run.
     type Runs<'r> = [(&'r str, &'r [f64], &'r [f64])];
 
-    fn told(runs: &Runs) -> String {
+    fn describe_runs(runs: &Runs) -> String {
         let of = |(id, without, with): &(&str, &[f64], &[f64])| Some(((*id).to_owned(), paired(without, with, 0.95)?));
-        answer(&["decisions.operational.route.review".to_owned()], &runs.iter().filter_map(of).collect::<Vec<_>>())
+        describe_rule_effect(&["decisions.operational.route.review".to_owned()], &runs.iter().filter_map(of).collect::<Vec<_>>())
     }
 
     #[test]
@@ -222,7 +222,7 @@ mod tests {
             (&[], "No run measures the effect of `review`."),
         ];
         for (runs, words) in cases {
-            assert_eq!(told(runs), words);
+            assert_eq!(describe_runs(runs), words);
         }
     }
 }

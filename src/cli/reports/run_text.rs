@@ -1,7 +1,7 @@
 //! Text output of `run` and `replay`: the metrics, grouped by the question that they answer.
 
-use crate::cli::number_format::{aligned, count, full, in_currency, is_percent, suffix, value};
-use crate::cli::rule_effect::answer;
+use crate::cli::number_format::{aligned_table, count, in_currency, is_percent, unit_suffix, value, with_unit};
+use crate::cli::rule_effect::describe_rule_effect;
 use crate::cli::stage_table;
 use crate::cli::trace_text::wrapped;
 use crate::experiment::RunResults;
@@ -30,7 +30,7 @@ pub fn render(report: &RunReport, scenario: &Scenario, again: &str, all: bool) -
         text += &format!("{}\n", scenario.question);
     }
     if !scenario.without.is_empty() {
-        text += &format!("\n{}", wrapped(&answer(&scenario.without, &finished.differences), ""));
+        text += &format!("\n{}", wrapped(&describe_rule_effect(&scenario.without, &finished.differences), ""));
     }
     let (runs, days) = (finished.runs.total(), length(scenario.clock, scenario.horizon));
     let runs = count(runs as usize, "run", "runs");
@@ -43,8 +43,9 @@ pub fn render(report: &RunReport, scenario: &Scenario, again: &str, all: bool) -
     text += &caveats(&finished.findings, scenario);
     let first = |metric: &Column| metric.is_headline && (attacked || metric.topic != Topic::Theft);
     let shown = plain.clone().filter(|finding| all || first(&finding.metric));
-    text +=
-        &by_question(shown.clone().map(|finding| (finding.metric.topic, row(finding, finished, &scenario.currency))).collect());
+    text += &group_by_question(
+        shown.clone().map(|finding| (finding.metric.topic, row(finding, finished, &scenario.currency))).collect(),
+    );
     text += &stage_table::render(scenario, report);
     text += "\n";
     if !all {
@@ -57,54 +58,57 @@ pub fn render(report: &RunReport, scenario: &Scenario, again: &str, all: bool) -
 /// Why an organisation may look safe and quick that only does nothing, or drained when little was taken.
 fn caveats(findings: &[Finding], scenario: &Scenario) -> String {
     const NOTABLE_SHARE: f64 = 0.2;
-    let undecided = mean(findings, "open_at_horizon_share").filter(|share| *share >= NOTABLE_SHARE).map(|share| {
-        let share = full(Unit::Share, share);
+    let undecided = metric_mean(findings, "open_at_horizon_share").filter(|share| *share >= NOTABLE_SHARE).map(|share| {
+        let share = with_unit(Unit::Share, share);
         format!("{share} of all proposals were never decided. This can make waits, error rates and turnout look better.")
     });
-    let unfunded = mean(findings, "unfunded_share").filter(|share| *share >= NOTABLE_SHARE).map(|share| {
-        format!("{} of accepted proposals, good or harmful, were not carried out for lack of money.", full(Unit::Share, share))
+    let unfunded = metric_mean(findings, "unfunded_share").filter(|share| *share >= NOTABLE_SHARE).map(|share| {
+        format!(
+            "{} of accepted proposals, good or harmful, were not carried out for lack of money.",
+            with_unit(Unit::Share, share)
+        )
     });
-    let locked = mean(findings, "ended_locked").filter(|share| *share > 0.0).map(|share| {
+    let locked = metric_mean(findings, "ended_locked").filter(|share| *share > 0.0).map(|share| {
         format!(
             "In {} of runs a stage ended up locked: too few members or votes were left for anything to pass. Its automatic \
              rejections do not count as decisions. `folkmoot trace` names the stage and the day.",
-            full(Unit::Share, share)
+            with_unit(Unit::Share, share)
         )
     });
-    let is_idle = mean(findings, "harm_passed_share_adversary").is_none()
-        && mean(findings, "drained_share").is_some_and(|share| share <= 0.0);
+    let is_idle = metric_mean(findings, "harm_passed_share_adversary").is_none()
+        && metric_mean(findings, "drained_share").is_some_and(|share| share <= 0.0);
     let untested =
         "The adversary made no dishonest proposal in the measured period: these runs do not show whether one would be stopped.";
     let untested = (scenario.organisation.adversary.is_some() && is_idle).then_some(untested);
     let is_early = scenario.groups.iter().any(|group| group.tranches.is_some_and(|tranches| tranches.count > 1))
-        && mean(findings, "captured_by_drain").is_some_and(|share| share > 0.0);
+        && metric_mean(findings, "captured_by_drain").is_some_and(|share| share > 0.0);
     let early = "Capture by drain is relative to the money paid in so far: early on, a small theft can exceed the threshold.";
     let lines = [locked.as_deref(), undecided.as_deref(), unfunded.as_deref(), untested, is_early.then_some(early)];
     lines.into_iter().flatten().map(|line| wrapped(line, "")).collect()
 }
 
-fn mean(findings: &[Finding], id: &str) -> Option<f64> {
+fn metric_mean(findings: &[Finding], id: &str) -> Option<f64> {
     findings.iter().find(|finding| finding.metric.id == id)?.summary.as_ref().map(|summary| summary.mean)
 }
 
 /// What one run gave, in plain words; `values` has one per column.
-pub fn of_one(columns: &[Column], values: &[Option<f64>]) -> String {
+pub fn render_single_run(columns: &[Column], values: &[Option<f64>]) -> String {
     let row = |(column, value): (&Column, &Option<f64>)| {
         let shown = value.map(|value| match column.unit {
             Unit::YesNo => if value > 0.0 { "yes" } else { "no" }.to_owned(),
-            unit => full(unit, value),
+            unit => with_unit(unit, value),
         });
         [format!("  {}", column.id), shown.unwrap_or_else(|| "no value".to_owned()), column.definition.clone()]
     };
     let plain = columns.iter().zip(values).filter(|(column, _)| column.is_plain());
-    by_question(plain.map(|one| (one.0.topic, row(one))).collect())
+    group_by_question(plain.map(|one| (one.0.topic, row(one))).collect())
 }
 
 /// Rows under the questions that they answer.
-fn by_question<const N: usize>(mut rows: Vec<(Topic, [String; N])>) -> String {
+fn group_by_question<const N: usize>(mut rows: Vec<(Topic, [String; N])>) -> String {
     rows.sort_by_key(|(topic, _)| *topic);
     let section =
-        |rows: &[(Topic, [String; N])]| format!("\n{}\n{}", rows[0].0.question(), aligned(rows.iter().map(|(_, row)| row)));
+        |rows: &[(Topic, [String; N])]| format!("\n{}\n{}", rows[0].0.question(), aligned_table(rows.iter().map(|(_, row)| row)));
     rows.chunk_by(|one, next| one.0 == next.0).map(section).collect()
 }
 
@@ -118,28 +122,28 @@ fn row(finding: &Finding, finished: &RunResults, currency: &str) -> [String; 4] 
     };
     let missing = finished.runs.ok.saturating_sub(summary.n as u64);
     let note = if missing > 0 { format!(" ({missing} runs have no value.)") } else { String::new() };
-    let note = note + &cause(&metric.id, &finished.findings);
-    let mean = in_currency(currency, metric.unit, &full(metric.unit, summary.mean));
-    [name, mean, interval(metric.unit, summary), definition + &note]
+    let note = note + &describe_causes(&metric.id, &finished.findings);
+    let mean = in_currency(currency, metric.unit, &with_unit(metric.unit, summary.mean));
+    [name, mean, format_interval(metric.unit, summary), definition + &note]
 }
 
 /// Lists the causes of a metric with their shares of runs; empty if it has none.
-fn cause(id: &str, findings: &[Finding]) -> String {
+fn describe_causes(id: &str, findings: &[Finding]) -> String {
     let Some((_, start, parts)) = CAUSES.iter().find(|(of, ..)| *of == id) else { return String::new() };
     let part = |(id, name): &(&str, &str)| {
-        let share = mean(findings, id).filter(|share| *share > 0.0)?;
-        Some(format!("{name} in {}", full(Unit::Share, share)))
+        let share = metric_mean(findings, id).filter(|share| *share > 0.0)?;
+        Some(format!("{name} in {}", with_unit(Unit::Share, share)))
     };
     let parts: Vec<String> = parts.iter().filter_map(part).collect();
     if parts.is_empty() { String::new() } else { format!(" {start} {} of runs.", parts.join(", ")) }
 }
 
 /// Formats the interval, or the one-sided bound if all runs agree.
-fn interval(unit: Unit, summary: &Summary) -> String {
+fn format_interval(unit: Unit, summary: &Summary) -> String {
     let Some(Interval { low, high, method }) = summary.interval else {
         return if summary.n == 1 { "(one run)" } else { "(same in all runs)" }.to_owned();
     };
-    let percent = if is_percent(unit) { suffix(Unit::Share) } else { "" };
+    let percent = if is_percent(unit) { unit_suffix(Unit::Share) } else { "" };
     match method == Method::ExactBound {
         true if low <= 0.0 => format!("(up to {}{percent})", value(unit, high)),
         true => format!("(at least {}{percent})", value(unit, low)),
@@ -162,7 +166,7 @@ mod tests {
                 let column = columns.all().find(|column| column.id == *id).expect("it is measured");
                 Statistics::of(&mut values.clone(), column.unit.kind()).about(column)
             };
-            cause(id, &runs.iter().map(finding).collect::<Vec<Finding>>())
+            describe_causes(id, &runs.iter().map(finding).collect::<Vec<Finding>>())
         };
         let (never, once, always) = ([0.0; 4], [0.0, 1.0, 0.0, 0.0], [1.0; 4]);
         let by = [("captured_by_harm", always), ("captured_by_control", never), ("captured_by_drain", once)];

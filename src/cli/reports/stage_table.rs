@@ -1,6 +1,6 @@
 //! The section of a run's summary that reports what each stage did, with a table by kind and stage.
 
-use crate::cli::number_format::{aligned, header};
+use crate::cli::number_format::{aligned_table, header_row};
 use crate::cli::trace_text::wrapped;
 use crate::metrics::{StageCounts, StageTotals};
 use crate::report::RunReport;
@@ -23,22 +23,22 @@ const NOT_MEASURABLE: &str = "not measurable";
 pub fn render(scenario: &Scenario, report: &RunReport) -> String {
     let RunReport { stands_out: Some(sentences), stages, .. } = report else { return String::new() };
     let mut rows = vec![
-        header(",,,,,still,harmful,good,,"),
-        header("  mean per run,entered,passed,stopped,lapsed,open,passed,passed,days,most often decisive"),
+        header_row(",,,,,still,harmful,good,,"),
+        header_row("  mean per run,entered,passed,stopped,lapsed,open,passed,passed,days,most often decisive"),
     ];
     let mut notes = vec![LEGEND.to_owned()];
     for (at, (stage, totals)) in stages_with_totals(scenario, stages).enumerate() {
         if scenario.kinds.len() > 1 && (at == 0 || stages[at - 1].kind != totals.kind) {
             rows.push(vec![format!("  {}", scenario.called(&totals.kind)), String::new()]);
         }
-        rows.push(row(scenario, stage, totals));
+        rows.push(stage_row(scenario, stage, totals));
         notes.extend(routing_notes(scenario, stage, totals));
     }
     if rows.iter().any(|row| row.last().is_some_and(|turned| turned == NOT_MEASURABLE)) {
         let when = "if a stage can end before everybody has responded, or if it compares proposals";
         notes.insert(1, format!("Who was decisive is {NOT_MEASURABLE} {when}."));
     }
-    format!("\nWhat did each rule do?\n{}\n{}{}", wrapped(sentences, "  "), aligned(rows), wrapped(&notes.join(" "), "  "))
+    format!("\nWhat did each rule do?\n{}\n{}{}", wrapped(sentences, "  "), aligned_table(rows), wrapped(&notes.join(" "), "  "))
 }
 
 /// Notes the endings that lead elsewhere than their column heading suggests.
@@ -55,7 +55,7 @@ fn routing_notes(scenario: &Scenario, stage: &Stage, totals: &StageTotals) -> Ve
     endings.into_iter().filter(|(.., is_news)| *is_news).map(said).collect()
 }
 
-fn row(scenario: &Scenario, stage: &Stage, totals: &StageTotals) -> Vec<String> {
+fn stage_row(scenario: &Scenario, stage: &Stage, totals: &StageTotals) -> Vec<String> {
     let counts = &totals.counts;
     let mean = |sum: u64| match sum as f64 / totals.runs as f64 {
         _ if sum == 0 || totals.runs == 1 => format::count(sum),
@@ -70,7 +70,7 @@ fn row(scenario: &Scenario, stage: &Stage, totals: &StageTotals) -> Vec<String> 
         None => "-".to_owned(),
         Some((_, 0)) => "nobody alone".to_owned(),
         Some((who, n)) if counts.ended() < MIN_DECISIONS => format!("{who}, {n} of {}", counts.ended()),
-        Some((who, n)) => format!("{who}, {}", percent(n, counts.ended())),
+        Some((who, n)) => format!("{who}, {}", format_share(n, counts.ended())),
     };
     let [harmful, good] = harmful_and_good_ended(counts);
     let days = totals.days_mean.map_or_else(|| "-".to_owned(), |days| format::fixed(days, 1));
@@ -81,13 +81,13 @@ fn row(scenario: &Scenario, stage: &Stage, totals: &StageTotals) -> Vec<String> 
     let share = |part, whole| match whole {
         _ if is_pause => "-".to_owned(),
         1..MIN_DECISIONS => "too few".to_owned(),
-        _ => percent(part, whole),
+        _ => format_share(part, whole),
     };
     row.extend([share(counts.passed_harmful, harmful), share(counts.passed_good, good), days, turned]);
     row
 }
 
 /// 0 and 100 are kept for none and all.
-fn percent(part: u64, whole: u64) -> String {
+fn format_share(part: u64, whole: u64) -> String {
     if whole == 0 { "-".to_owned() } else { format::whole_percent(part as f64 / whole as f64) }
 }

@@ -1,7 +1,7 @@
 //! The narrative of one run, as `trace` and `replay --trace` print it.
 
 use crate::cli::Failure;
-use crate::cli::run_options::quietly;
+use crate::cli::run_options::catch_panic;
 use crate::engine::Simulation;
 use crate::scenario::{Problem, Problems, Scenario};
 use crate::story::{Focus, Names, Teller, words};
@@ -12,7 +12,7 @@ use std::fmt::Write as _;
 
 /// What of a run is told.
 #[derive(clap::Args)]
-pub struct Narrow {
+pub struct TraceFilter {
     /// Show only this proposal, in full detail
     #[arg(long, value_name = "P", conflicts_with = "party")]
     pub proposal: Option<String>,
@@ -28,24 +28,24 @@ pub struct Narrow {
 }
 
 /// Width of the lines.
-const WIDTH: usize = 100;
+const LINE_WIDTH: usize = 100;
 
 /// The story of a replicate; as one object a line and event if `json`. A run that fails is told up to there.
 ///
 /// # Errors
 /// Names and days that the run does not have.
-pub fn story(scenario: &Scenario, replicate: u64, narrow: &Narrow, json: bool) -> Result<String, Failure> {
+pub fn render_trace(scenario: &Scenario, replicate: u64, narrow: &TraceFilter, json: bool) -> Result<String, Failure> {
     if let Some(problem) = &scenario.too_large {
         return Err(Problems::from(Problem::clone(problem)).into());
     }
     let names = Names::of(scenario);
-    let span = span(narrow, scenario)?;
-    let focus = focus(narrow, &names)?;
+    let span = day_range(narrow, scenario)?;
+    let focus = parse_focus(narrow, &names)?;
     let mut teller = Teller::new(scenario, focus);
     let mut sim = Simulation::new(scenario, replicate);
     let mut text = String::new();
     let broken = loop {
-        match quietly(|| sim.step()) {
+        match catch_panic(|| sim.step()) {
             Ok(true) => {}
             Ok(false) => break None,
             Err(note) => break Some(note),
@@ -60,11 +60,11 @@ pub fn story(scenario: &Scenario, replicate: u64, narrow: &Narrow, json: bool) -
         }
         let lines = teller.hear(sim.world(), sim.events());
         if told && !lines.is_empty() {
-            paragraph(&mut text, &words::number(day), &lines);
+            append_day(&mut text, &words::number(day), &lines);
         }
     };
     if let (Some(name), None, None) = (&narrow.proposal, teller.chosen, &broken) {
-        return Err(no_proposal(name, &names, &sim));
+        return Err(unknown_proposal(name, &names, &sim));
     }
     if json {
         return Ok(text);
@@ -72,7 +72,7 @@ pub fn story(scenario: &Scenario, replicate: u64, narrow: &Narrow, json: bool) -
     if text.is_empty() {
         text += "No events in this period.\n";
     }
-    text = header(scenario, replicate, narrow, span) + &text;
+    text = trace_header(scenario, replicate, narrow, span) + &text;
     match broken {
         None => {
             text += "\nIn the whole run\n";
@@ -84,7 +84,7 @@ pub fn story(scenario: &Scenario, replicate: u64, narrow: &Narrow, json: bool) -
 }
 
 /// A day and its lines.
-fn paragraph(text: &mut String, day: &str, lines: &[String]) {
+fn append_day(text: &mut String, day: &str, lines: &[String]) {
     let head = format!("Day {day}.");
     for (idx, line) in lines.iter().enumerate() {
         let margin = if idx == 0 { format!("{head:<9} ") } else { " ".repeat(10) };
@@ -103,7 +103,7 @@ pub fn wrapped_after(first: &str, line: &str, next: &str) -> String {
     let (mut width, mut begun) = (text::width(first), false);
     for word in format::words(line) {
         let len = text::width(word);
-        if begun && width + 1 + len > WIDTH {
+        if begun && width + 1 + len > LINE_WIDTH {
             let _ = write!(text, "\n{next}");
             (width, begun) = (text::width(next), false);
         }
@@ -118,7 +118,7 @@ pub fn wrapped_after(first: &str, line: &str, next: &str) -> String {
     text + "\n"
 }
 
-fn header(scenario: &Scenario, replicate: u64, narrow: &Narrow, span: (f64, f64)) -> String {
+fn trace_header(scenario: &Scenario, replicate: u64, narrow: &TraceFilter, span: (f64, f64)) -> String {
     let days = format!("days {} to {}", words::number(span.0), words::number(span.1));
     let last = words::number(scenario.clock.days(scenario.horizon));
     let mut text = format!("{}, replicate {replicate}, seed {}, {days} of {last}.\n", scenario.name, scenario.seed);
@@ -134,7 +134,7 @@ fn header(scenario: &Scenario, replicate: u64, narrow: &Narrow, span: (f64, f64)
 }
 
 /// The days that are told, both included.
-fn span(narrow: &Narrow, scenario: &Scenario) -> Result<(f64, f64), Failure> {
+fn day_range(narrow: &TraceFilter, scenario: &Scenario) -> Result<(f64, f64), Failure> {
     let last = scenario.clock.days(scenario.horizon) - scenario.clock.days_per_tick();
     let (from, to) = (narrow.from.unwrap_or(0.0), narrow.to.unwrap_or(last));
     let expected = format!("days from 0 to {}", words::number(last));
@@ -151,7 +151,7 @@ fn span(narrow: &Narrow, scenario: &Scenario) -> Result<(f64, f64), Failure> {
     Ok((from, to))
 }
 
-fn focus(narrow: &Narrow, names: &Names) -> Result<Focus, Failure> {
+fn parse_focus(narrow: &TraceFilter, names: &Names) -> Result<Focus, Failure> {
     if let Some(name) = &narrow.proposal {
         return Ok(Focus::Proposal(name.clone()));
     }
@@ -162,14 +162,14 @@ fn focus(narrow: &Narrow, names: &Names) -> Result<Focus, Failure> {
     let scenario = names.scenario;
     let wrong = |hint: &str| Failure::wrong("--party", &format!("`{name}`"), "a member of the scenario", hint);
     let Some(group) = scenario.groups.iter().find(|group| group.name == *name) else {
-        return Err(wrong(&nearest(name, &Vec::from_iter(scenario.groups.iter().map(|group| group.name_of(0))))));
+        return Err(wrong(&suggest_name(name, &Vec::from_iter(scenario.groups.iter().map(|group| group.name_of(0))))));
     };
     let [first, last] = [0, group.count.saturating_sub(1)].map(|member| quoted(&group.name_of(member)));
     Err(wrong(&format!("`{name}` is a group: name one of {first} to {last}")))
 }
 
 /// No proposal of this name was submitted: the source is unknown, or the idea was kept back or never came.
-fn no_proposal(name: &str, names: &Names, sim: &Simulation) -> Failure {
+fn unknown_proposal(name: &str, names: &Names, sim: &Simulation) -> Failure {
     let (world, sources) = (sim.world(), &names.scenario.sources);
     let known = name.rsplit_once('-').and_then(|(source, _)| sources.iter().find(|known| known.name == source));
     let expected = format!("a proposal that is submitted in replicate {}", world.replicate());
@@ -188,14 +188,14 @@ fn no_proposal(name: &str, names: &Names, sim: &Simulation) -> Failure {
         None => {
             let number = name.rsplit_once('-').and_then(|(_, number)| number.parse::<u32>().ok()).unwrap_or(1);
             let same: Vec<String> = sources.iter().map(|source| format!("{}-{number}", source.name)).collect();
-            nearest(name, &same)
+            suggest_name(name, &same)
         }
     };
     Failure::wrong("--proposal", &format!("`{name}`"), &expected, &hint)
 }
 
 /// Names that would do.
-fn nearest(name: &str, known: &[String]) -> String {
+fn suggest_name(name: &str, known: &[String]) -> String {
     let near = known.iter().min_by_key(|known| strsim::damerau_levenshtein(name, known));
     let near = near.filter(|near| 3 * strsim::damerau_levenshtein(name, near) <= near.len().max(name.len()));
     let listed = || known.iter().take(8).map(|name| format!("`{name}`")).collect::<Vec<String>>();

@@ -47,7 +47,7 @@ const ALIASES: [(&str, &str); 10] = [
 
 /// A term, and where shipped scenarios use it.
 #[derive(Serialize)]
-struct Entry {
+struct TermEntry {
     term: &'static Term,
     examples: Vec<KeyExample>,
     /// Present if the thing asked for cannot be modelled and this term is only the nearest.
@@ -61,24 +61,24 @@ struct Entry {
 /// When nothing matches.
 pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     if args.name.is_empty() {
-        return Output::of(args.json, text::overview, || entries(&text::outline(), None)).print();
+        return Output::new(args.json, text::overview, || json_entries(&text::overview_terms(), None)).print();
     }
     let name = args.name.join(" ");
     let (named, found) = (look_up(&name), search::search(&name));
     if !named.is_empty() {
         let others: Vec<&Term> = found.related.iter().copied().filter(|term| !named.contains(term)).collect();
-        let text = || text::pages(&named) + &text::key_list("See also", &others);
-        return Output::of(args.json, text, || entries(&named, None)).print();
+        let text = || text::render_pages(&named) + &text::key_list("See also", &others);
+        return Output::new(args.json, text, || json_entries(&named, None)).print();
     }
     let terms = [found.related.as_slice(), found.mentions.as_slice()].concat();
     if terms.is_empty() {
-        return Err(unknown(&name));
+        return Err(unknown_term(&name));
     }
-    Output::of(args.json, || text::search_results(&name, &found), || entries(&terms, found.limitation)).print()
+    Output::new(args.json, || text::search_results(&name, &found), || json_entries(&terms, found.limitation)).print()
 }
 
-fn entries(terms: &[&'static Term], limitation: Option<&'static str>) -> Vec<Entry> {
-    terms.iter().map(|&term| Entry { term, examples: key_examples::of(term), limitation }).collect()
+fn json_entries(terms: &[&'static Term], limitation: Option<&'static str>) -> Vec<TermEntry> {
+    terms.iter().map(|&term| TermEntry { term, examples: key_examples::for_term(term), limitation }).collect()
 }
 
 fn look_up(name: &str) -> Vec<&'static Term> {
@@ -86,17 +86,18 @@ fn look_up(name: &str) -> Vec<&'static Term> {
     if let Some(term) = Term::at(path).filter(|term| path.contains('.') || !term.settings.is_empty()) {
         return vec![term];
     }
-    let found = ending_in(name);
-    match key_examples::all().find(|preset| preset.name == name).and_then(|preset| preset.tag("key")) {
-        Some(key) if found.is_empty() => {
-            ending_in(key).into_iter().filter(|term| key_examples::of(term).iter().any(|used| used.scenario == name)).collect()
-        }
+    let found = terms_ending_in(name);
+    match key_examples::source_presets().find(|preset| preset.name == name).and_then(|preset| preset.tag("key")) {
+        Some(key) if found.is_empty() => terms_ending_in(key)
+            .into_iter()
+            .filter(|term| key_examples::for_term(term).iter().any(|used| used.scenario == name))
+            .collect(),
         _ => found,
     }
 }
 
 /// Terms that are called like the last word, and have the others on their path.
-fn ending_in(name: &str) -> Vec<&'static Term> {
+fn terms_ending_in(name: &str) -> Vec<&'static Term> {
     let fits = |term: &&Term| {
         let mut path = term.path.split('.');
         name.rsplit('.').next() == Some(&term.name) && name.split('.').all(|word| path.any(|own| own == word))
@@ -104,16 +105,16 @@ fn ending_in(name: &str) -> Vec<&'static Term> {
     CATALOGUE.descendants().into_iter().filter(fits).collect()
 }
 
-fn unknown(name: &str) -> Failure {
+fn unknown_term(name: &str) -> Failure {
     let (terms, word) = (CATALOGUE.descendants(), name.rsplit('.').next().unwrap_or(name).to_lowercase());
-    let examples = || key_examples::all().filter(|preset| preset.tag("key").is_some());
+    let examples = || key_examples::source_presets().filter(|preset| preset.tag("key").is_some());
     let keys = terms.iter().map(|term| term.name.as_str()).chain(ALIASES.map(|(word, _)| word));
     let keys = keys.chain(search::everyday_words());
-    let near = nearest_or_all(&word, &number_format::once(keys.chain(examples().map(|preset| preset.name))));
+    let near = nearest_or_all(&word, &number_format::distinct(keys.chain(examples().map(|preset| preset.name))));
     let texts = examples().map(|preset| (preset.name, preset.text.split("\n\n").next().unwrap_or_default()));
     let texts = texts.chain(terms.iter().map(|term| (term.name.as_str(), term.meaning.as_str())));
     let mentions = texts.filter(|(_, text)| word.len() > 2 && text.to_lowercase().contains(&word));
-    let mentions = number_format::once(mentions.map(|(name, _)| format!("`{name}`")).take(6));
+    let mentions = number_format::distinct(mentions.map(|(name, _)| format!("`{name}`")).take(6));
     let further = match mentions.is_empty() {
         true => "`folkmoot rules` lists all rules and keys".to_owned(),
         false => format!("the word appears in the description of {}", joined(&mentions, "and")),

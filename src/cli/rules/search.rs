@@ -1,7 +1,7 @@
 //! Finds scenario keys from an everyday word: through a table of synonyms, a table of what cannot be modelled, and the
 //! descriptions of the keys.
 
-use crate::cli::number_format::once;
+use crate::cli::number_format::distinct;
 use crate::scenario::{CATALOGUE, Term};
 
 /// Everyday words, separated by commas, and the paths of the keys that model them. `STAGE` is short for any stage of a route.
@@ -102,7 +102,7 @@ pub fn search(query: &str) -> Matches {
     let limitation = LIMITATIONS.iter().find(|entry| is_listed(entry.0));
     let synonyms = SYNONYMS.iter().filter(|entry| is_listed(entry.0)).flat_map(|entry| entry.1);
     let paths = limitation.into_iter().flat_map(|entry| entry.2).chain(synonyms);
-    let related: Vec<&'static Term> = once(paths.filter_map(|path| term_at(path)));
+    let related: Vec<&'static Term> = distinct(paths.filter_map(|path| term_at(path)));
     let mut mentions: Vec<&'static Term> = Vec::new();
     if limitation.is_none() && query.iter().any(|word| word.len() > 2) {
         for term in CATALOGUE.descendants() {

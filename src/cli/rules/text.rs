@@ -4,12 +4,12 @@
 
 use super::search::Matches;
 use crate::cli::key_examples::{self, KeyExample};
-use crate::cli::number_format::{behind, once};
+use crate::cli::number_format::{distinct, prefixed};
 use crate::cli::trace_text::{wrapped, wrapped_after};
 use crate::scenario::{CATALOGUE, MECHANISMS, PLACEHOLDERS, Term};
 
 /// Where the stages of a route stand.
-const STAGES: &str = "decisions.*.route";
+const STAGES_PATH: &str = "decisions.*.route";
 
 /// Headings of the overview, and the tables that they are about.
 const CHAPTERS: [(&str, &str); 10] = [
@@ -18,7 +18,7 @@ const CHAPTERS: [(&str, &str); 10] = [
     ("Teams", "cells"),
     ("Other proposals", "proposals"),
     ("Kinds of decision", "decisions"),
-    ("The stages of a decision", STAGES),
+    ("The stages of a decision", STAGES_PATH),
     ("Leaving", "exit"),
     ("Protest", "protest"),
     ("The adversary", "adversary"),
@@ -29,7 +29,7 @@ const CHAPTERS: [(&str, &str); 10] = [
 const MAX_EXAMPLE_LEN: usize = 150;
 
 /// The keys at the top of a file, and those of each chapter.
-pub fn outline() -> Vec<&'static Term> {
+pub fn overview_terms() -> Vec<&'static Term> {
     CATALOGUE.parts().chain(CHAPTERS.iter().filter_map(|(_, path)| Term::at(path)).flat_map(Term::parts)).collect()
 }
 
@@ -42,29 +42,29 @@ pub fn overview() -> String {
         "",
     );
     let top = CATALOGUE.parts().filter(|term| CHAPTERS.iter().all(|(_, path)| *path != term.path));
-    text += &format!("\nAt the top of the file\n\n{}", summaries(top, |term| term.required));
+    text += &format!("\nAt the top of the file\n\n{}", render_summaries(top, |term| term.required));
     for (heading, term) in CHAPTERS.iter().filter_map(|(heading, path)| Some((heading, Term::at(path)?))) {
-        text += &format!("\n{heading}: {}\n{}\n", header(term), wrapped(&format!("{} {}", term.meaning, term.default), ""));
+        text += &format!("\n{heading}: {}\n{}\n", table_header(term), wrapped(&format!("{} {}", term.meaning, term.default), ""));
         let rules: Vec<&Term> = MECHANISMS.iter().filter_map(|key| Term::at(&format!("{}.*.{key}", term.path))).collect();
-        if term.path == STAGES {
+        if term.path == STAGES_PATH {
             text += &format!(
                 "A stage has one of these rules:\n\n{}\nA stage may also have these keys:\n\n",
-                summaries(rules.iter().copied(), |_| true)
+                render_summaries(rules.iter().copied(), |_| true)
             );
         }
         // What people are like is no part of a constitution.
         let is_described =
             |part: &Term| !part.default.contains("assumed") || !part.settings.is_empty() || part.forms[0] == "RATE";
-        text += &summaries(term.parts().filter(|part| !rules.contains(part)), is_described);
+        text += &render_summaries(term.parts().filter(|part| !rules.contains(part)), is_described);
     }
     with_legend(text)
 }
 
 /// All that there is to say of some terms; what is the same in several places is said once.
-pub fn pages(terms: &[&Term]) -> String {
+pub fn render_pages(terms: &[&Term]) -> String {
     let gist = |term: &Term| (term.forms.clone(), if term.parts().count() == 0 { term.meaning.clone() } else { String::new() });
     let page = |same| page(&terms.iter().copied().filter(|term| gist(term) == same).collect::<Vec<_>>());
-    with_legend(once(terms.iter().map(|term| gist(term))).into_iter().map(page).collect::<Vec<_>>().join("\n\n"))
+    with_legend(distinct(terms.iter().map(|term| gist(term))).into_iter().map(page).collect::<Vec<_>>().join("\n\n"))
 }
 
 /// Lists the keys that a search found, after the explanation if the thing asked for cannot be modelled.
@@ -81,51 +81,51 @@ pub fn search_results(query: &str, found: &Matches) -> String {
 /// Lists paths and descriptions under a heading; empty if there are no terms.
 pub fn key_list(heading: &str, terms: &[&Term]) -> String {
     let entry = |term: &&Term| format!("  {}\n{}", term.path.replace('*', "NAME"), wrapped(&term.meaning, "      "));
-    behind(&format!("\n{heading}\n"), &terms.iter().map(entry).collect::<String>())
+    prefixed(&format!("\n{heading}\n"), &terms.iter().map(entry).collect::<String>())
 }
 
 fn page(alike: &[&Term]) -> String {
     let (term, mut text) = (alike[0], String::new());
-    for prose in once(alike.iter().map(|term| sentences(term))) {
-        text.extend(alike.iter().filter(|term| sentences(term) == prose).map(|term| header(term) + "\n"));
+    for prose in distinct(alike.iter().map(|term| describe_term(term))) {
+        text.extend(alike.iter().filter(|term| describe_term(term) == prose).map(|term| table_header(term) + "\n"));
         text += &wrapped(&prose, "  ");
     }
     if !term.details.is_empty() && term.details != term.meaning {
         text += &wrapped(&term.details, "  ");
     }
-    let used: Vec<KeyExample> = alike.iter().flat_map(|term| key_examples::of(term)).collect();
-    if let Some(line) = example(term, &used) {
+    let used: Vec<KeyExample> = alike.iter().flat_map(|term| key_examples::for_term(term)).collect();
+    if let Some(line) = example_line(term, &used) {
         text += &format!("\n  {line}\n");
     }
     if !term.options.is_empty() {
-        text += &format!("\nOptions\n{}", options(term, "  ", true));
+        text += &format!("\nOptions\n{}", render_options(term, "  ", true));
     }
     if !term.settings.is_empty() {
         text += "\nKeys\n";
-        text.extend(term.settings.iter().map(setting));
+        text.extend(term.settings.iter().map(render_setting));
     }
     let shown = |used: &KeyExample| {
-        let what = format!("{}{}", used.shows?, behind(", modelled on ", used.after.unwrap_or_default()));
+        let what = format!("{}{}", used.shows?, prefixed(", modelled on ", used.after.unwrap_or_default()));
         Some(hanging(&format!("  {}", used.scenario), 22, &what))
     };
-    text + &behind("\nExample scenarios (`folkmoot new NAME`)\n", &once(used.iter().filter_map(shown)).concat())
+    text + &prefixed("\nExample scenarios (`folkmoot new NAME`)\n", &distinct(used.iter().filter_map(shown)).concat())
 }
 
-fn setting(term: &Term) -> String {
+fn render_setting(term: &Term) -> String {
     let is_choice = !term.options.is_empty() && !term.is_random();
     let line = match is_choice {
         true if term.forms[0].starts_with('[') => format!("{} = a list of these", term.name),
         true if term.forms[0].starts_with("{ NAME") => format!("{} = {{ NAME = one of these }}", term.name),
         true => format!("{} = one of these", term.name),
-        false => form(term),
+        false => syntax_line(term),
     };
-    let options = if is_choice { options(term, "        ", false) } else { String::new() };
-    format!("  {line}\n{}{options}", wrapped(&(sentences(term) + &optional_keys(term)), "      "))
+    let options = if is_choice { render_options(term, "        ", false) } else { String::new() };
+    format!("  {line}\n{}{options}", wrapped(&(describe_term(term) + &optional_keys(term)), "      "))
 }
 
-fn options(term: &Term, margin: &str, in_full: bool) -> String {
+fn render_options(term: &Term, margin: &str, in_full: bool) -> String {
     let option = |option: &Term| {
-        let details = if in_full && option.settings.is_empty() { behind(" ", &option.details) } else { String::new() };
+        let details = if in_full && option.settings.is_empty() { prefixed(" ", &option.details) } else { String::new() };
         let prose = format!("{}{details}{}", option.meaning, optional_keys(option));
         hanging(&format!("{margin}{}", option.forms.join(" or ")), margin.len() + 32, &prose)
     };
@@ -138,23 +138,23 @@ fn optional_keys(term: &Term) -> String {
     if keys.is_empty() { String::new() } else { format!(" Optional keys: {}.", keys.join(", ")) }
 }
 
-fn sentences(term: &Term) -> String {
-    format!("{}{}", term.meaning, behind(" ", if term.required { "Required." } else { &term.default }))
+fn describe_term(term: &Term) -> String {
+    format!("{}{}", term.meaning, prefixed(" ", if term.required { "Required." } else { &term.default }))
 }
 
 /// Lists the terms that `is_described` selects, each with its example, and the names of the others.
-fn summaries<'t>(terms: impl Iterator<Item = &'t Term>, is_described: impl Fn(&Term) -> bool) -> String {
+fn render_summaries<'t>(terms: impl Iterator<Item = &'t Term>, is_described: impl Fn(&Term) -> bool) -> String {
     let (described, others): (Vec<&Term>, Vec<&Term>) = terms.partition(|term| is_described(term));
     let summary = |term: &&Term| {
-        let used = if term.path == STAGES { Vec::new() } else { key_examples::of(term) };
-        let whose = once(used.iter().filter_map(|used| used.after).flat_map(|after| after.split(", "))).join(", ");
+        let used = if term.path == STAGES_PATH { Vec::new() } else { key_examples::for_term(term) };
+        let whose = distinct(used.iter().filter_map(|used| used.after).flat_map(|after| after.split(", "))).join(", ");
         let words: Vec<&str> = term.options.iter().filter(|_| !term.is_random()).map(|option| option.name.as_str()).collect();
         let lists = [("Options", if words.len() > 1 { words.join(", ") } else { String::new() }), ("Modelled on", whose)];
         let lists: String =
             lists.iter().filter(|(_, all)| !all.is_empty()).map(|(what, all)| format!(" {what}: {all}.")).collect();
         let name = format!("  {}{}", term.name, if term.required { " *" } else { "" });
         // A mere form is left to the term's own page, where its legend is in sight.
-        let line = example(term, &used).filter(|line| PLACEHOLDERS.iter().all(|(name, ..)| !line.contains(name)));
+        let line = example_line(term, &used).filter(|line| PLACEHOLDERS.iter().all(|(name, ..)| !line.contains(name)));
         let line = line.map_or_else(String::new, |line| format!("{:18}{line}\n", ""));
         hanging(&name, 16, &format!("{}{lists}", term.meaning)) + &line
     };
@@ -163,29 +163,29 @@ fn summaries<'t>(terms: impl Iterator<Item = &'t Term>, is_described: impl Fn(&T
 }
 
 /// A line of a shipped scenario, or else its form; `None` of a table that has a heading of its own.
-fn example(term: &Term, used: &[KeyExample]) -> Option<String> {
+fn example_line(term: &Term, used: &[KeyExample]) -> Option<String> {
     let shipped =
         used.iter().find(|used| used.line.len() <= MAX_EXAMPLE_LEN).map(|used| format!("{}  # {}", used.line, used.scenario));
-    (!header(term).starts_with('[')).then(|| shipped.unwrap_or_else(|| form(term)))
+    (!table_header(term).starts_with('[')).then(|| shipped.unwrap_or_else(|| syntax_line(term)))
 }
 
-fn form(term: &Term) -> String {
+fn syntax_line(term: &Term) -> String {
     let within = term.path.rsplit_once('.').and_then(|(path, _)| Term::at(path.trim_end_matches(".*")));
     match within.filter(|key| key.options.contains(term)) {
         Some(key) => {
             format!("{} = {}", key.name, key.forms.iter().find(|form| form.contains(&term.forms[0])).unwrap_or(&term.forms[0]))
         }
-        None if header(term).starts_with('[') => header(term),
+        None if table_header(term).starts_with('[') => table_header(term),
         None if !term.options.is_empty() && !term.is_random() => format!("{} = {}", term.name, term.forms[0]),
         None => format!("{} = {}", term.name, term.forms.join(" or ")),
     }
 }
 
 /// The heading of its table in a file, or else its path.
-fn header(term: &Term) -> String {
+fn table_header(term: &Term) -> String {
     let path = term.path.replace("route.*", "route.STAGE").replace("plan.*", "plan.0").replace('*', "NAME");
     match term.settings.first() {
-        Some(_) if term.path == STAGES => format!("[[{path}]]"),
+        Some(_) if term.path == STAGES_PATH => format!("[[{path}]]"),
         Some(key) if term.path == term.name => format!("[{path}{}]", if key.path.contains('*') { ".NAME" } else { "" }),
         _ => path,
     }
@@ -203,5 +203,5 @@ fn hanging(head: &str, column: usize, prose: &str) -> String {
 fn with_legend(text: String) -> String {
     let used = PLACEHOLDERS.iter().filter(|(name, ..)| text.contains(name));
     let legend: String = used.map(|(name, value, more)| hanging(&format!("  {name}"), 10, &format!("{value}, {more}"))).collect();
-    text.replace(" \n", "\n") + &behind("\nPlaceholders\n", &legend)
+    text.replace(" \n", "\n") + &prefixed("\nPlaceholders\n", &legend)
 }

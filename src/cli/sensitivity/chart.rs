@@ -1,7 +1,7 @@
 //! Prepares the plot of a sensitivity analysis.
 
 use super::text;
-use crate::cli::number_format::{apart, behind, factor};
+use crate::cli::number_format::{difference_suffix, display_factor, prefixed};
 use crate::experiment::sensitivity::{Dependence, Sensitivity};
 use crate::export::{Beside, Chart, Influence, Picture, Ranking};
 use crate::metrics::name;
@@ -19,16 +19,16 @@ pub fn picture<'a>(answer: &'a Sensitivity, again: &'a str) -> Picture<'a> {
     let more = if more > 0 { format!(" {more} more stand in sensitivity.csv.") } else { String::new() };
     let warnings: String = text::warnings(answer, drawn).iter().map(|warning| format!(" Mind that {warning}.")).collect();
     Picture {
-        title: title(answer),
+        title: plot_title(answer),
         question: answer.swept.tables.about.question.clone(),
         note: text::describe_method(answer) + &more + &warnings,
         command: again,
-        drawn: Chart::Influences(drawn.iter().map(|finding| outcome(answer, finding)).collect()),
+        drawn: Chart::Influences(drawn.iter().map(|finding| outcome_panel(answer, finding)).collect()),
     }
 }
 
 /// What the first outcome that depends on anything depends on most.
-fn title(answer: &Sensitivity) -> String {
+fn plot_title(answer: &Sensitivity) -> String {
     let strongest = |finding: &Dependence| finding.ranking.iter().copied().find(|input| finding.told(*input).is_some());
     let finding = answer.findings.iter().find(|finding| strongest(finding).is_some()).unwrap_or(&answer.findings[0]);
     let metric = capital(&name(&finding.metric.id));
@@ -38,9 +38,9 @@ fn title(answer: &Sensitivity) -> String {
     )
 }
 
-fn outcome(answer: &Sensitivity, finding: &Dependence) -> (Ranking<Influence>, Option<Beside>) {
-    let factor = factor(text::unit(answer, finding));
-    let unit = behind(", ", apart(finding.unit()).trim());
+fn outcome_panel(answer: &Sensitivity, finding: &Dependence) -> (Ranking<Influence>, Option<Beside>) {
+    let factor = display_factor(text::estimate_unit(answer, finding));
+    let unit = prefixed(", ", difference_suffix(finding.unit()).trim());
     let dots = |measure: Measure, floor: Option<Measure>| {
         let of = |input: &usize| {
             let estimate = finding.of(Some(*input), measure)?;
@@ -51,7 +51,7 @@ fn outcome(answer: &Sensitivity, finding: &Dependence) -> (Ranking<Influence>, O
         };
         finding.ranking.iter().filter_map(of).collect::<Vec<Influence>>()
     };
-    let rows = dots(text::measures(&answer.way)[0].0, Some(Measure::Floor));
+    let rows = dots(text::design_measures(&answer.way)[0].0, Some(Measure::Floor));
     let (what, beside) = match answer.way {
         Way::Walks(_) => {
             let spread = |input: &usize| {

@@ -2,7 +2,7 @@
 
 use super::{Args, chart, text};
 use crate::cli::command_line::{Line, file_name};
-use crate::cli::result_folders::{self, usual_folder};
+use crate::cli::result_folders::{self, default_folder};
 use crate::cli::{Failure, Output, messages, plot_option, run_options};
 use crate::experiment::How;
 use crate::experiment::estimates::sensitivity as table;
@@ -19,7 +19,8 @@ use std::process::ExitCode;
 /// # Errors
 /// When it holds no finished sweep, or nothing can be said of it.
 pub fn run_on_folder(args: &Args, folder: &Path) -> Result<ExitCode, Failure> {
-    let again = command(&args.target, &args.metrics).option("--seed", args.seed).option("--replicates", args.replicates);
+    let again =
+        reproducing_command(&args.target, &args.metrics).option("--seed", args.seed).option("--replicates", args.replicates);
     let (text, is_written) = analyse(folder, &args.metrics, args.json, &again.0)?;
     messages::print(&text)?;
     if is_written {
@@ -33,7 +34,7 @@ pub fn run_on_folder(args: &Args, folder: &Path) -> Result<ExitCode, Failure> {
 /// # Errors
 /// As [`run_on_folder`].
 pub fn analyse_sweep(folder: &Path) -> Result<String, Failure> {
-    analyse(folder, &[], false, &command(folder, &[]).0).map(|(text, _)| text)
+    analyse(folder, &[], false, &reproducing_command(folder, &[]).0).map(|(text, _)| text)
 }
 
 /// Analyses a folder and replaces its table and plot. Returns the output, and whether the files could be written.
@@ -41,9 +42,9 @@ fn analyse(folder: &Path, asked: &[String], json: bool, again: &str) -> Result<(
     let answer = sensitivity(folder, asked)?;
     result_folders::warn_of_changed(folder, &answer.swept.tables);
     // The picture does not say where the folder lies: the same bytes everywhere.
-    let usual = usual_folder(&answer.swept.manifest.name);
-    let canonical = format!("{}; {}", answer.swept.manifest.command, command(Path::new(&usual), asked).0);
-    let mut output = Output::of(json, || text::render(&answer, again), || SensitivityReport(&answer))
+    let usual = default_folder(&answer.swept.manifest.name);
+    let canonical = format!("{}; {}", answer.swept.manifest.command, reproducing_command(Path::new(&usual), asked).0);
+    let mut output = Output::new(json, || text::render(&answer, again), || SensitivityReport(&answer))
         .file(SENSITIVITY, table(&answer))
         .picture("sensitivity", chart::picture(&answer, &canonical));
     let is_written = result_folders::write_quietly(folder, output.draw(), true).is_some();
@@ -63,8 +64,8 @@ pub fn run_on_experiment(args: &Args) -> Result<ExitCode, Failure> {
     foresee(&args.target, &plan, &args.metrics)?;
     let out = args.out.clone().unwrap_or_else(|| Path::new("output").join(&plan.name));
     let command = Line::sweep(&file_name(&args.target), args.seed, args.replicates).0;
-    let (threads, mode) = (run_options::threads(args.threads), if args.force { Mode::Force } else { Mode::Resume });
-    let how = How { threads, mode, plots: plot_option::chosen(), ..How::plainly(&command, &out) };
+    let (threads, mode) = (run_options::thread_count(args.threads), if args.force { Mode::Force } else { Mode::Resume });
+    let how = How { threads, mode, plots: plot_option::chosen_plots(), ..How::plainly(&command, &out) };
     let request = SweepRequest { plan: &plan, shard: None, parts: None, how };
     let hint = if args.force { "run the same command without `--force` to continue" } else { "run the same command to continue" };
     let (finished, _) = run_options::run_sweep(&request, hint)?;
@@ -72,6 +73,6 @@ pub fn run_on_experiment(args: &Args) -> Result<ExitCode, Failure> {
     Ok(if finished.runs.failed() > 0 { ExitCode::from(3) } else { done })
 }
 
-fn command(target: &Path, metrics: &[String]) -> Line {
-    Line::of("sensitivity").words([target.display()]).option("--metric", metrics)
+fn reproducing_command(target: &Path, metrics: &[String]) -> Line {
+    Line::new("sensitivity").words([target.display()]).option("--metric", metrics)
 }

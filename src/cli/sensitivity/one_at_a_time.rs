@@ -2,7 +2,7 @@
 
 use super::{Args, rule_changes_text, tornado_chart, tornado_text};
 use crate::cli::command_line::{Line, file_name};
-use crate::cli::progress::over_versions;
+use crate::cli::progress::with_variant_bar;
 use crate::cli::{Failure, Output, run_options, scenario};
 use crate::experiment::estimates;
 use crate::experiment::reform::{ReformRequest, reforms};
@@ -10,13 +10,13 @@ use crate::experiment::tornado::{TornadoRequest, tornado};
 use crate::folder::{SENSITIVITY, WRITTEN};
 use crate::metrics::Columns;
 use crate::plan::REPORTED;
-use crate::report::{RuleChangeReport, TornadoReport, rule_change_metrics, selection::suggest};
+use crate::report::{RuleChangeReport, TornadoReport, rule_change_metrics, selection::suggest_similar};
 use crate::scenario::{Parameter, Scenario};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 /// The default number of runs per variant; with common random numbers a few suffice.
-const REPLICATES: u64 = 20;
+const DEFAULT_REPLICATES: u64 = 20;
 
 /// Varies the parameters left at their defaults, prints the report, and writes the table and the plot.
 ///
@@ -35,12 +35,12 @@ pub fn run_tornado(args: &Args) -> Result<ExitCode, Failure> {
     }
     let metrics = &checked_metrics(args, &scenario)?;
     let out = output_folder(args, &scenario, "assumptions")?;
-    let (replicates, threads) = (args.replicates.unwrap_or(REPLICATES), run_options::threads(args.threads));
+    let (replicates, threads) = (args.replicates.unwrap_or(DEFAULT_REPLICATES), run_options::thread_count(args.threads));
     let request = TornadoRequest { scenario: &scenario, assumptions: &assumptions, metrics, replicates, threads };
-    run_options::begin();
-    let found = over_versions(|seen| tornado(&request, &run_options::STOP, seen))?.ok_or_else(run_options::gone)?;
-    let (report, command) = (TornadoReport { request, found }, command(args, &scenario, replicates));
-    Output::of(args.json, || tornado_text::render(&report, args.all, &command), || &report)
+    run_options::install_handlers();
+    let found = with_variant_bar(|seen| tornado(&request, &run_options::STOP, seen))?.ok_or_else(run_options::nothing_written)?;
+    let (report, command) = (TornadoReport { request, found }, reproducing_command(args, &scenario, replicates));
+    Output::new(args.json, || tornado_text::render(&report, args.all, &command), || &report)
         .file(SENSITIVITY, estimates::tornado(&report.found, &assumptions))
         .picture("tornado", tornado_chart::picture(&report, &command))
         .deliver(&out, &out.join(SENSITIVITY))?;
@@ -56,14 +56,18 @@ pub fn run_rule_changes(args: &Args) -> Result<ExitCode, Failure> {
     checked_metrics(args, &scenario)?;
     let metrics = rule_change_metrics(&scenario, &args.metrics)?;
     let out = output_folder(args, &scenario, "rules")?;
-    let (replicates, threads) = (args.replicates.unwrap_or(REPLICATES), run_options::threads(args.threads));
+    let (replicates, threads) = (args.replicates.unwrap_or(DEFAULT_REPLICATES), run_options::thread_count(args.threads));
     let request = ReformRequest { scenario: &scenario, metrics: &metrics, replicates, threads };
-    run_options::begin();
-    let found = over_versions(|seen| reforms(&request, &run_options::STOP, seen))?.ok_or_else(run_options::gone)?;
+    run_options::install_handlers();
+    let found = with_variant_bar(|seen| reforms(&request, &run_options::STOP, seen))?.ok_or_else(run_options::nothing_written)?;
     let report = RuleChangeReport::new(&request, found);
-    Output::of(args.json, || rule_changes_text::render(&request, &report, &command(args, &scenario, replicates)), || &report)
-        .file(SENSITIVITY, estimates::reforms(&report.found, &metrics))
-        .deliver(&out, &out.join(SENSITIVITY))?;
+    Output::new(
+        args.json,
+        || rule_changes_text::render(&request, &report, &reproducing_command(args, &scenario, replicates)),
+        || &report,
+    )
+    .file(SENSITIVITY, estimates::reforms(&report.found, &metrics))
+    .deliver(&out, &out.join(SENSITIVITY))?;
     Ok(ExitCode::from(if report.found.runs_failed > 0 { 3 } else { 0 }))
 }
 
@@ -72,7 +76,7 @@ fn checked_metrics(args: &Args, scenario: &Scenario) -> Result<Vec<String>, Fail
     let columns = Columns::of(scenario);
     let known: Vec<&str> = columns.all().map(|column| column.id.as_str()).collect();
     if let Some(id) = args.metrics.iter().find(|id| !known.contains(&id.as_str())) {
-        let hint = suggest(id, &known, &format!("`folkmoot metrics {}` lists them", args.target.display()));
+        let hint = suggest_similar(id, &known, &format!("`folkmoot metrics {}` lists them", args.target.display()));
         return Err(Failure::wrong("the command line", &format!("`{id}`"), "a metric of the scenario", &hint));
     }
     let reported = REPORTED.iter().filter(|id| known.contains(id)).map(|id| (*id).to_owned());
@@ -93,8 +97,8 @@ fn output_folder(args: &Args, scenario: &Scenario, suffix: &str) -> Result<PathB
 }
 
 /// Returns the command that reproduces the analysis.
-fn command(args: &Args, scenario: &Scenario, replicates: u64) -> String {
+fn reproducing_command(args: &Args, scenario: &Scenario, replicates: u64) -> String {
     let file = file_name(&args.target);
-    let line = Line::of("sensitivity").words([file]).sets(&args.sets).flag("--all", args.all).option("--metric", &args.metrics);
+    let line = Line::new("sensitivity").words([file]).sets(&args.sets).flag("--all", args.all).option("--metric", &args.metrics);
     line.flag("--rules", args.rules).option("--seed", [scenario.seed]).option("--replicates", [replicates]).0
 }

@@ -1,11 +1,11 @@
 //! Text output of `sensitivity --rules`: which rule to change first, what that gains and what it costs.
 
 use crate::cli::command_line::Line;
-use crate::cli::number_format::{aligned, apart, count};
+use crate::cli::number_format::{aligned_table, count, difference_suffix};
 use crate::cli::trace_text::{wrapped, wrapped_after};
 use crate::experiment::reform::{FINAL_FACTOR, ReformRequest, Reforms, RuleEffect};
 use crate::metrics::{Better, Column};
-use crate::report::rule_changes::{RuleChangeReport, effects, format_value, from_to, metric_name};
+use crate::report::rule_changes::{RuleChangeReport, describe_shift, format_value, metric_effects, metric_name};
 use crate::text::capital;
 use folkmoot_base::format;
 
@@ -23,7 +23,7 @@ pub fn render(request: &ReformRequest, report: &RuleChangeReport, again: &str) -
         let is_listed = |(metric, effect): &(&Column, RuleEffect)| {
             effect.is_gain.is_some() || metric.id == request.metrics[0].id || metric.better == Better::Neither
         };
-        text += &aligned(effects(request, reform).filter(is_listed).map(|effect| row(request, effect)));
+        text += &aligned_table(metric_effects(request, reform).filter(is_listed).map(|effect| effect_row(request, effect)));
         text += &format!("  {}\n", Line(String::new()).sets(&reform.change.edits).0);
     }
     let method = wrapped(&describe_method(request, &report.found), "");
@@ -54,9 +54,10 @@ fn describe_method(request: &ReformRequest, found: &Reforms) -> String {
     text
 }
 
-fn row(request: &ReformRequest, (metric, effect): (&Column, RuleEffect)) -> [String; 4] {
+fn effect_row(request: &ReformRequest, (metric, effect): (&Column, RuleEffect)) -> [String; 4] {
     let signed = |number: f64| format::signed(&format_value(metric.unit, number));
-    let interval = effect.interval.map(|[low, high]| format!("({} to {}{})", signed(low), signed(high), apart(metric.unit)));
+    let interval =
+        effect.interval.map(|[low, high]| format!("({} to {}{})", signed(low), signed(high), difference_suffix(metric.unit)));
     let side = effect.is_gain.map_or("", |is_gain| if is_gain { "gain" } else { "cost" });
-    [format!("   {side:4}"), metric_name(request, metric), from_to(metric.unit, effect), interval.unwrap_or_default()]
+    [format!("   {side:4}"), metric_name(request, metric), describe_shift(metric.unit, effect), interval.unwrap_or_default()]
 }

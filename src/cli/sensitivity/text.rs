@@ -1,23 +1,23 @@
 //! Text output of `sensitivity` for a sweep: the main finding, then a table per outcome.
 
-use crate::cli::number_format::{aligned, apart, behind, more_line, once, value};
+use crate::cli::number_format::{aligned_table, difference_suffix, distinct, more_line, prefixed, value};
 use crate::experiment::sensitivity::{Dependence, Sensitivity};
 use crate::metrics::Unit;
 use crate::plan::Way;
-use crate::report::sensitivity::{finding_warnings, interval, sentence};
+use crate::report::sensitivity::{describe_finding, finding_warnings, interval_text};
 use crate::stats::sensitivity::{Estimate, Measure};
 use folkmoot_base::format;
 
 /// Inputs that are listed of each outcome.
-const LISTED: usize = 30;
+const MAX_LISTED_INPUTS: usize = 30;
 
 /// Renders the analysis; `again` is the command that reproduces it.
 pub fn render(answer: &Sensitivity, again: &str) -> String {
-    let mut text: String = answer.findings.iter().map(|finding| sentence(answer, finding)).collect();
+    let mut text: String = answer.findings.iter().map(|finding| describe_finding(answer, finding)).collect();
     warnings(answer, &answer.findings).iter().for_each(|warning| text += &format!("warning: {warning}\n"));
     text += &format!("\n{}\n\n{} In brackets: 95 % intervals.\n", answer.swept.tables.about.question, describe_method(answer));
     for finding in &answer.findings {
-        text += &format!("\n{}", table(answer, finding));
+        text += &format!("\n{}", outcome_table(answer, finding));
     }
     text + &format!(
         "\nAll estimates are in sensitivity.csv; `folkmoot sensitivity --help` explains its columns.\nTo reproduce: {again}\n"
@@ -26,7 +26,7 @@ pub fn render(answer: &Sensitivity, again: &str) -> String {
 
 /// Lists the limitations of the findings, without repeats.
 pub fn warnings(answer: &Sensitivity, findings: &[Dependence]) -> Vec<String> {
-    once(findings.iter().flat_map(|finding| finding_warnings(answer, finding)))
+    distinct(findings.iter().flat_map(|finding| finding_warnings(answer, finding)))
 }
 
 /// The method, and how many rows.
@@ -45,7 +45,7 @@ pub fn describe_method(answer: &Sensitivity) -> String {
 }
 
 /// The measures of a design, with their column headings; inputs are ranked by the first.
-pub fn measures(way: &Way) -> &'static [(Measure, &'static str)] {
+pub fn design_measures(way: &Way) -> &'static [(Measure, &'static str)] {
     const NOISE: (Measure, &str) = (Measure::Floor, "noise");
     match way {
         Way::Walks(_) => &[(Measure::MuStar, "mu*"), (Measure::Mu, "mu"), (Measure::Sigma, "sigma"), NOISE],
@@ -55,7 +55,7 @@ pub fn measures(way: &Way) -> &'static [(Measure, &'static str)] {
 }
 
 /// What estimates are in.
-pub fn unit(answer: &Sensitivity, finding: &Dependence) -> Unit {
+pub fn estimate_unit(answer: &Sensitivity, finding: &Dependence) -> Unit {
     match answer.way {
         Way::Walks(_) => finding.unit(),
         Way::Blocks => Unit::Share,
@@ -63,24 +63,24 @@ pub fn unit(answer: &Sensitivity, finding: &Dependence) -> Unit {
     }
 }
 
-fn table(answer: &Sensitivity, finding: &Dependence) -> String {
-    let unit = unit(answer, finding);
+fn outcome_table(answer: &Sensitivity, finding: &Dependence) -> String {
+    let unit = estimate_unit(answer, finding);
     let what = match answer.way {
-        Way::Walks(_) if apart(unit).is_empty() => "in its unit over the whole range of an input".to_owned(),
-        Way::Walks(_) => format!("{} over the whole range of an input", apart(unit).trim()),
+        Way::Walks(_) if difference_suffix(unit).is_empty() => "in its unit over the whole range of an input".to_owned(),
+        Way::Walks(_) => format!("{} over the whole range of an input", difference_suffix(unit).trim()),
         Way::Blocks => "% of its variance".to_owned(),
         Way::Given => "PAWN from 0 to 1, rank correlation from -1 to 1".to_owned(),
     };
-    let at = behind(", where ", &finding.at);
-    let (columns, (all, parts)) = (measures(&answer.way), answer.size);
+    let at = prefixed(", where ", &finding.at);
+    let (columns, (all, parts)) = (design_measures(&answer.way), answer.size);
     // Where not all have values, inputs may rest on other numbers of them.
     let n = |input: usize| finding.of(Some(input), columns[0].0).map_or(0, |estimate| estimate.n);
     let counted = finding.ranking.iter().any(|input| n(*input) < all);
     let mut rows = vec![vec!["input".to_owned()]];
     rows[0].extend(counted.then(|| parts.to_owned()));
     rows[0].extend(columns.iter().map(|(_, word)| (*word).to_owned()));
-    for &input in finding.ranking.iter().take(LISTED) {
-        let with_interval = |estimate: &Estimate| value(unit, estimate.value) + &interval(unit, estimate);
+    for &input in finding.ranking.iter().take(MAX_LISTED_INPUTS) {
+        let with_interval = |estimate: &Estimate| value(unit, estimate.value) + &interval_text(unit, estimate);
         let cell = |(measure, _): &(Measure, &str)| finding.of(Some(input), *measure).map_or_else(String::new, with_interval);
         let mut row = vec![answer.inputs[input].short.clone()];
         row.extend(counted.then(|| n(input).to_string()));
@@ -90,14 +90,16 @@ fn table(answer: &Sensitivity, finding: &Dependence) -> String {
         }
         rows.push(row);
     }
-    let more = more_line(finding.ranking.len(), LISTED, "more");
-    format!("{}{at}: {what}\n{}{more}{}", finding.metric.id, aligned(rows), noise_note(finding))
+    let more = more_line(finding.ranking.len(), MAX_LISTED_INPUTS, "more");
+    format!("{}{at}: {what}\n{}{more}{}", finding.metric.id, aligned_table(rows), noise_note(finding))
 }
 
 /// States the share of the variance that is simulation noise.
 fn noise_note(finding: &Dependence) -> String {
     let share = |measure| {
-        finding.of(None, measure).map(|estimate| value(Unit::Share, estimate.value) + " %" + &interval(Unit::Share, estimate))
+        finding
+            .of(None, measure)
+            .map(|estimate| value(Unit::Share, estimate.value) + " %" + &interval_text(Unit::Share, estimate))
     };
     let (Some(runs), Some(means)) = (share(Measure::DiceShare), share(Measure::NoiseShare)) else {
         return "Simulation noise cannot be estimated from one run per point; try `--replicates 10`.\n".to_owned();

@@ -1,7 +1,7 @@
 //! Prepares the data for a tornado plot.
 
 use super::tornado_text::describe_runs;
-use crate::cli::number_format::{apart, behind, factor, full};
+use crate::cli::number_format::{difference_suffix, display_factor, prefixed, with_unit};
 use crate::experiment::tornado::{Direction, Outcome, Swing, SwingEnd};
 use crate::export::{self, BarEnd, Chart, Picture, Ranking};
 use crate::plan::called;
@@ -9,13 +9,13 @@ use crate::report::TornadoReport;
 use crate::text::capital;
 
 /// Outcomes that are drawn.
-const DRAWN: usize = 6;
+const MAX_DRAWN: usize = 6;
 
 /// Prepares the plot; `command` goes into its caption.
 pub fn picture<'t>(report: &TornadoReport, command: &'t str) -> Picture<'t> {
     let of = |outcome: &Outcome| {
         let unit = outcome.metric.unit;
-        let factor = factor(unit);
+        let factor = display_factor(unit);
         let end = |end: &SwingEnd| BarEnd {
             value: factor * end.paired.difference,
             interval: end.paired.interval.map(|interval| (factor * interval.low, factor * interval.high)),
@@ -25,37 +25,37 @@ pub fn picture<'t>(report: &TornadoReport, command: &'t str) -> Picture<'t> {
         let bar = |bar: &Swing| {
             let parameter = &report.request.assumptions[bar.assumption];
             export::Bar {
-                name: format!("{} = {}", name(report, bar), parameter.shown()),
+                name: format!("{} = {}", parameter_name(report, bar), parameter.shown()),
                 ends: bar.ends.iter().map(end).collect(),
             }
         };
-        let base = outcome.base.map_or_else(String::new, |base| format!(", {} as it is", full(unit, base)));
+        let base = outcome.base.map_or_else(String::new, |base| format!(", {} as it is", with_unit(unit, base)));
         Ranking {
             heading: format!("{}{base}", crate::metrics::name(&outcome.metric.id)),
             note: outcome.metric.definition.clone(),
-            what: format!("difference to the scenario as it is{}", behind(", ", apart(unit).trim())),
+            what: format!("difference to the scenario as it is{}", prefixed(", ", difference_suffix(unit).trim())),
             rows: outcome.bars.iter().map(bar).collect(),
         }
     };
     Picture {
-        title: title(report),
+        title: plot_title(report),
         question: report.request.scenario.question.clone(),
         note: describe_runs(report),
         command,
-        drawn: Chart::Tornadoes(report.found.outcomes.iter().take(DRAWN).map(of).collect()),
+        drawn: Chart::Tornadoes(report.found.outcomes.iter().take(MAX_DRAWN).map(of).collect()),
     }
 }
 
 /// Names the parameter that the first metric depends on most.
-fn title(report: &TornadoReport) -> String {
+fn plot_title(report: &TornadoReport) -> String {
     let most = report.found.outcomes.iter().find_map(|outcome| Some((outcome, outcome.bars.first()?)));
     let Some((outcome, bar)) = most else { return "Nothing that is assumed moves what comes out".to_owned() };
     let metric = capital(&crate::metrics::name(&outcome.metric.id));
-    format!("{metric}: hangs most on \u{2018}{}\u{2019}", name(report, bar))
+    format!("{metric}: hangs most on \u{2018}{}\u{2019}", parameter_name(report, bar))
 }
 
 /// Returns the readable name of a bar's parameter.
-fn name(report: &TornadoReport, bar: &Swing) -> String {
+fn parameter_name(report: &TornadoReport, bar: &Swing) -> String {
     let paths: Vec<&str> = report.request.assumptions.iter().map(|parameter| parameter.path.as_str()).collect();
     called(&paths, &report.request.scenario.names).swap_remove(bar.assumption)
 }

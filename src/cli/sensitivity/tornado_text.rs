@@ -1,14 +1,14 @@
 //! Text output of a tornado analysis: the main finding, then a table per outcome.
 
-use crate::cli::number_format::{aligned, apart, behind, count, full, more_line};
+use crate::cli::number_format::{aligned_table, count, difference_suffix, more_line, prefixed, with_unit};
 use crate::cli::trace_text::wrapped;
 use crate::experiment::tornado::{Outcome, SwingEnd, Tornado};
 use crate::metrics::Unit;
-use crate::report::tornado::{TornadoReport, sentence, signed};
+use crate::report::tornado::{TornadoReport, describe_finding, signed_value};
 use crate::stats::Interval;
 
 /// Bars that are listed of each outcome.
-const LISTED: usize = 12;
+const MAX_LISTED_BARS: usize = 12;
 
 /// Describes the variants and the runs.
 pub fn describe_runs(report: &TornadoReport) -> String {
@@ -23,7 +23,7 @@ pub fn describe_runs(report: &TornadoReport) -> String {
 
 /// Renders the report. `all` says that explicitly set parameters were varied too; `command` reproduces the report.
 pub fn render(report: &TornadoReport, all: bool, command: &str) -> String {
-    let mut text: String = report.found.outcomes.iter().map(|outcome| sentence(report, outcome)).collect();
+    let mut text: String = report.found.outcomes.iter().map(|outcome| describe_finding(report, outcome)).collect();
     let of = if all { "parameters of the scenario" } else { "parameters left at their defaults" };
     let how = format!(
         "{} The {of} were halved and doubled one at a time, or moved as far as the scenario allows. In brackets: 95 \
@@ -31,7 +31,7 @@ pub fn render(report: &TornadoReport, all: bool, command: &str) -> String {
         describe_runs(report)
     );
     text += &format!("\n{}\n\n{}", report.request.scenario.question, wrapped(&how, ""));
-    text.extend(report.found.outcomes.iter().map(|outcome| format!("\n{}", table(report, outcome))));
+    text.extend(report.found.outcomes.iter().map(|outcome| format!("\n{}", outcome_table(report, outcome))));
     let Tornado { idle, fixed, .. } = &report.found;
     if !idle.is_empty() {
         let paths: Vec<&str> = idle.iter().map(|&index| report.request.assumptions[index].path.as_str()).collect();
@@ -47,23 +47,23 @@ pub fn render(report: &TornadoReport, all: bool, command: &str) -> String {
     text + &format!("\nAll differences are in sensitivity.csv.\nTo reproduce: {command}\n")
 }
 
-fn table(report: &TornadoReport, outcome: &Outcome) -> String {
+fn outcome_table(report: &TornadoReport, outcome: &Outcome) -> String {
     let unit = outcome.metric.unit;
-    let base = outcome.base.map_or_else(|| "no value".to_owned(), |base| full(unit, base));
+    let base = outcome.base.map_or_else(|| "no value".to_owned(), |base| with_unit(unit, base));
     let mut rows = vec![["parameter", "current", "half", "double", ""].map(str::to_owned)];
-    for bar in outcome.bars.iter().take(LISTED) {
+    for bar in outcome.bars.iter().take(MAX_LISTED_BARS) {
         let parameter = &report.request.assumptions[bar.assumption];
         let cell =
             |name: &str| bar.ends.iter().find(|end| end.side.name() == name).map_or_else(String::new, |end| end_cell(unit, end));
         let mark = if bar.told() { "*" } else { "" };
         rows.push([parameter.path.clone(), parameter.shown(), cell("half"), cell("double"), mark.to_owned()]);
     }
-    let more = more_line(outcome.bars.len(), LISTED, "with smaller effects");
-    let points = behind("; differences in ", apart(unit).trim());
-    format!("{}, currently {base}{points}\n{}{more}", outcome.metric.id, aligned(rows))
+    let more = more_line(outcome.bars.len(), MAX_LISTED_BARS, "with smaller effects");
+    let points = prefixed("; differences in ", difference_suffix(unit).trim());
+    format!("{}, currently {base}{points}\n{}{more}", outcome.metric.id, aligned_table(rows))
 }
 
 fn end_cell(unit: Unit, end: &SwingEnd) -> String {
-    let interval = |Interval { low, high, .. }| format!(" ({} to {})", signed(unit, low), signed(unit, high));
-    format!("{}: {}{}", end.to, signed(unit, end.paired.difference), end.paired.interval.map_or_else(String::new, interval))
+    let interval = |Interval { low, high, .. }| format!(" ({} to {})", signed_value(unit, low), signed_value(unit, high));
+    format!("{}: {}{}", end.to, signed_value(unit, end.paired.difference), end.paired.interval.map_or_else(String::new, interval))
 }

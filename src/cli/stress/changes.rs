@@ -2,7 +2,7 @@
 
 use super::text::{Renderer, paragraph, plan_text, verb, with_interval};
 use crate::cli::command_line::Line;
-use crate::cli::number_format::{aligned, header};
+use crate::cli::number_format::{aligned_table, header_row};
 use crate::story::words::joined;
 use crate::stress::{Attack, Holes, Mean, Remedies, Remedy};
 use crate::text::capital;
@@ -46,7 +46,7 @@ impl Renderer<'_> {
             ",attack 1,adapted plan,adapted plan,median,90th pct.,good work".to_owned(),
             format!(",unchanged,with {means},with {most},wait,wait,blocked"),
         ];
-        text += &aligned(heads.iter().map(|head| header(head)).chain(lettered(remedies).map(row)));
+        text += &aligned_table(heads.iter().map(|head| header_row(head)).chain(lettered(remedies).map(row)));
         text += "\n";
         for (letter, remedy) in lettered(remedies).skip(1) {
             let doubt = if remedy.helps() { "" } else { " No significant benefit against an adapted plan." };

@@ -1,7 +1,7 @@
 //! Text output and exit code of `stress --gate`.
 
 use super::tables;
-use super::text::{NOT_SIMULATED, Renderer, paragraph, plan_text, success, verb, with_interval};
+use super::text::{NOT_SIMULATED, Renderer, describe_success, paragraph, plan_text, verb, with_interval};
 use crate::cli::Output;
 use crate::report::stress::{Limits, StressReport};
 use crate::stress::{LimitState, Ruling, Terms};
@@ -10,7 +10,7 @@ use folkmoot_base::format::{self, percent};
 use std::process::ExitCode;
 
 /// Exit code where a limit is broken, or not shown to hold.
-const BROKEN: u8 = 4;
+const LIMIT_BROKEN_EXIT_CODE: u8 = 4;
 
 impl<'a> Renderer<'a> {
     /// Renders the report, and returns the exit code with it.
@@ -18,7 +18,7 @@ impl<'a> Renderer<'a> {
         let rulings = &report.findings.limits;
         let n_held = rulings.iter().filter(|ruling| ruling.state == LimitState::Holds).count();
         let named = rulings.iter().zip(1..).map(|(ruling, n)| (format!("limit-{n}"), ruling));
-        let each: String = named.clone().map(|(stem, ruling)| self.ruling(ruling, &stem)).collect();
+        let each: String = named.clone().map(|(stem, ruling)| self.render_ruling(ruling, &stem)).collect();
         let mut caveat = format!("Limits are checked only against the attacks found. Not tried: {NOT_SIMULATED}.");
         if !self.terms.moves.is_empty() {
             caveat += &format!(" Only these moves were allowed: {}.", self.terms.moves.join(", "));
@@ -29,10 +29,10 @@ impl<'a> Renderer<'a> {
         let text = format!("{}: {n_held} of {} limits hold\n{each}\n{}", report.scenario, rulings.len(), paragraph(&caveat, ""));
         let output = self.output(report, text);
         let attacks: Vec<_> = named.filter_map(|(stem, ruling)| Some((stem, ruling.attack.as_ref()?))).collect();
-        (tables::with_attacks(output, &attacks), ExitCode::from(if n_held == rulings.len() { 0 } else { BROKEN }))
+        (tables::with_attacks(output, &attacks), ExitCode::from(if n_held == rulings.len() { 0 } else { LIMIT_BROKEN_EXIT_CODE }))
     }
 
-    fn ruling(&self, ruling: &Ruling, stem: &str) -> String {
+    fn render_ruling(&self, ruling: &Ruling, stem: &str) -> String {
         let Ruling { limit, threshold, frequency, replicates, .. } = *ruling;
         let state = match ruling.state {
             LimitState::Holds => "Holds",
@@ -44,7 +44,7 @@ impl<'a> Renderer<'a> {
         };
         let budget = limit.budget.map_or_else(String::new, |most| format!(" with {}", self.money(most)));
         let who = format!("an adversary{budget}");
-        let (outcome, most) = (success(limit.goal, threshold), number(100.0 * limit.in_fewer_than.value()));
+        let (outcome, most) = (describe_success(limit.goal, threshold), number(100.0 * limit.in_fewer_than.value()));
         let text = format!("\n{}", paragraph(&format!("{state}: {who} may {outcome} in fewer than {most} % of runs."), ""));
         let Some(attack) = &ruling.attack else { return text + "  No attack plan is possible.\n" };
         let often = with_interval(frequency, &format!(" of {} runs", format::count(replicates)));

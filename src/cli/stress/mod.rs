@@ -127,18 +127,19 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
         None => terms.check(scenario)?,
     }
     let name = format!("{}-{}", scenario.name, if gate.is_some() { "gate" } else { "stress" });
-    let folder = &args.out.clone().unwrap_or_else(|| result_folders::usual_folder(&name).into());
-    result_folders::refuse_taken(folder, (CHECKPOINT, "search"), &[tables::ATTACKS], args.force, args.resume)?;
+    let folder = &args.out.clone().unwrap_or_else(|| result_folders::default_folder(&name).into());
+    result_folders::ensure_unused(folder, (CHECKPOINT, "search"), &[tables::ATTACKS], args.force, args.resume)?;
     let head =
         sha256(json!([crate::scenario::identifying_text(&scenario.resolved), terms, gate, MODEL_VERSION]).to_string().as_bytes());
     let (mut journal, earlier) =
         Checkpoint::open(folder, &Subject { file: CHECKPOINT, noun: "search", head }, args.resume, |_, _| true)?;
 
-    run_options::begin();
+    run_options::install_handlers();
     let changes = if args.no_changes { 0 } else { 4 * runs + 100 * terms.replicates };
-    let bar = progress::about(gate.as_ref().map_or(runs + changes, |gate| runs * gate.limits.len() as u64));
+    let bar = progress::approximate_bar(gate.as_ref().map_or(runs + changes, |gate| runs * gate.limits.len() as u64));
     let progress = |runs: u64| bar.set_position(runs);
-    let mut lab = Lab::new(scenario, run_options::threads(args.threads), &STOP, &progress)?.with_journal(&mut journal, earlier);
+    let mut lab =
+        Lab::new(scenario, run_options::thread_count(args.threads), &STOP, &progress)?.with_journal(&mut journal, earlier);
     let files = [args.scenario.file_name().unwrap_or_default().as_ref(), args.scenario.as_path()];
     let [plot_command, command] = &files.map(|file| command_line(args, file, scenario, terms).0);
     let renderer = Renderer { scenario, terms, folder, plot_command, command, json: args.json };
@@ -155,7 +156,7 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     };
     bar.finish_and_clear();
     let (output, code) = answer.map_err(|halt| match halt {
-        Halt::Interruption => run_options::interrupted(lab.n_runs(), "its runs", folder, &run_options::way_on(args.force)),
+        Halt::Interruption => run_options::interrupted(lab.n_runs(), "its runs", folder, &run_options::resume_hint(args.force)),
         Halt::Fault(error) => error.into(),
     })?;
     tables::remove_stale_files(output, folder).deliver(folder, folder)?;
@@ -176,7 +177,7 @@ fn search_output<'a>(renderer: &Renderer<'a>, report: &StressReport<Attacks>) ->
 fn command_line(args: &Args, file: &Path, scenario: &Scenario, terms: &Terms) -> Line {
     let goal = Goal::ALL.iter().filter(|(_, goal)| *goal == terms.goal && *goal != Goal::Money).map(|(word, _)| word);
     let line =
-        Line::of("stress").words([file.display()]).sets(&args.sets).option("--gate", args.gate.as_deref().map(Path::display));
+        Line::new("stress").words([file.display()]).sets(&args.sets).option("--gate", args.gate.as_deref().map(Path::display));
     let line = line.option("--goal", goal).option("--budget", terms.budget.map(Money::major)).list("--moves", &terms.moves);
     let line = line.flag("--no-changes", args.no_changes).option("--seed", [scenario.seed]).option("--runs", [terms.runs]);
     line.option("--replicates", Some(terms.replicates).filter(|n| *n != Terms::usual(scenario).replicates))

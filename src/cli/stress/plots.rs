@@ -24,10 +24,13 @@ impl<'a> Renderer<'a> {
             None => "No single change clearly lowers what an adversary gets for its money".to_owned(),
         };
         let curve = |remedy: &Remedy| remedy.curve.iter().map(|(budget, damage)| [[*budget; 3], in_percent(*damage)]).collect();
-        let currency = crate::cli::number_format::behind(", ", &self.scenario.currency);
+        let currency = crate::cli::number_format::prefixed(", ", &self.scenario.currency);
         let across = (format!("what the adversary lays out{currency}"), "");
         let note = "by the most harmful plan found for each budget, whether it pays or not".to_owned();
-        self.picture(title, vec![Plane { heading: self.damage(), note, across, tracks: tracks(remedies, curve) }])
+        self.build_plot(
+            title,
+            vec![Plane { heading: self.damage_heading(), note, across, tracks: remedy_tracks(remedies, curve) }],
+        )
     }
 
     pub(super) fn errors_plot(&self, remedies: &Remedies) -> Picture<'a> {
@@ -36,9 +39,9 @@ impl<'a> Renderer<'a> {
                 remedy.burden.good_blocked_share.zip(up(remedy)).map(|(good, harm)| [good, harm].map(in_percent))
             };
             let across = ("good proposals stopped where nobody attacks".to_owned(), " %");
-            Plane { heading, note, across, tracks: tracks(remedies, |remedy| dot(remedy).into_iter().collect()) }
+            Plane { heading, note, across, tracks: remedy_tracks(remedies, |remedy| dot(remedy).into_iter().collect()) }
         };
-        let attacked = plane(self.damage(), format!("by a new plan within {}", self.approx(remedies.means)), |remedy| {
+        let attacked = plane(self.damage_heading(), format!("by a new plan within {}", self.approx(remedies.means)), |remedy| {
             Some(remedy.new_plans[0].as_ref()?.damage)
         });
         let unattacked = plane("Harmful proposals passed", "honest mistakes, where nobody attacks".to_owned(), |remedy| {
@@ -52,10 +55,10 @@ impl<'a> Renderer<'a> {
             None if remedies.changes.is_empty() => "Both errors of the rules as they are".to_owned(),
             None => "What safety costs: no good work is proposed here".to_owned(),
         };
-        self.picture(title, vec![attacked, unattacked])
+        self.build_plot(title, vec![attacked, unattacked])
     }
 
-    fn damage(&self) -> &'static str {
+    fn damage_heading(&self) -> &'static str {
         match self.terms.goal {
             Goal::Money => "Share of all money taken",
             Goal::Harm => "Runs with a dishonest request paid",
@@ -64,7 +67,7 @@ impl<'a> Renderer<'a> {
         }
     }
 
-    fn picture(&self, title: String, planes: Vec<Plane>) -> Picture<'a> {
+    fn build_plot(&self, title: String, planes: Vec<Plane>) -> Picture<'a> {
         let (runs, days) = (self.terms.replicates, self.scenario.clock.days(self.scenario.horizon));
         let note = format!(
             "{runs} runs of {days} days for each dot, seed {}. Prices are assumed, and a better attack may exist.",
@@ -75,7 +78,7 @@ impl<'a> Renderer<'a> {
     }
 }
 
-fn tracks(remedies: &Remedies, points: impl Fn(&Remedy) -> Vec<[[f64; 3]; 2]>) -> Vec<Track> {
+fn remedy_tracks(remedies: &Remedies, points: impl Fn(&Remedy) -> Vec<[[f64; 3]; 2]>) -> Vec<Track> {
     let track = |(mark, remedy): (String, &Remedy)| {
         let wait = format!("(usual wait: {})", days(remedy.burden.delay_median_censored_days)).replace(' ', "\u{a0}");
         Track { mark, name: format!("{} {wait}", name(remedy)), points: points(remedy) }

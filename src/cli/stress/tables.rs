@@ -4,7 +4,7 @@ use super::changes::{lettered, name};
 use super::text::plan_text;
 use crate::cli::Output;
 use crate::cli::command_line::Line;
-use crate::cli::number_format::header;
+use crate::cli::number_format::header_row;
 use crate::folder::csv_table;
 use crate::stress::{Attack, Holes, Mean, Remedies, Remedy};
 use std::path::Path;
@@ -37,7 +37,7 @@ pub fn attach<'a>(output: Output<'a>, holes: &Holes, remedies: Option<&Remedies>
             burden.good_blocked_share,
             burden.harm_passed_share,
         ];
-        let sets = Line::of("stress FILE").sets(&remedy.change.edits).0;
+        let sets = Line::new("stress FILE").sets(&remedy.change.edits).0;
         [letter, name(remedy), sets].into_iter().chain(attacked.into_iter().chain(unattacked).flat_map(cells)).collect()
     };
     let means = "old_damage,same_means_damage,damage,price,relief,\
@@ -74,7 +74,7 @@ pub fn remove_stale_files<'a>(mut output: Output<'a>, folder: &Path) -> Output<'
 
 fn head(words: &str, means: &str) -> impl Iterator<Item = Vec<String>> {
     let means = means.split(',').flat_map(|id| ["", "_low", "_high"].map(|end| format!("{id}{end}")));
-    std::iter::once(header(words).into_iter().chain(means).collect())
+    std::iter::once(header_row(words).into_iter().chain(means).collect())
 }
 
 fn cells(mean: Option<Mean>) -> [String; 3] {

@@ -2,7 +2,7 @@
 
 use crate::cli::Output;
 use crate::cli::command_line::Line;
-use crate::cli::number_format::{aligned, header};
+use crate::cli::number_format::{aligned_table, header_row};
 use crate::cli::trace_text::wrapped_after;
 use crate::report::stress::StressReport;
 use crate::scenario::Scenario;
@@ -28,7 +28,7 @@ impl<'a> Renderer<'a> {
     /// Returns the report as JSON, or `text` followed by the command that reproduces it.
     pub(super) fn output(&self, report: &StressReport<impl serde::Serialize>, text: String) -> Output<'a> {
         let footer = format!("\n{} runs in total. To reproduce: {}\n", format::count(report.runs), self.command);
-        Output::of(self.json, || text + &footer, || report)
+        Output::new(self.json, || text + &footer, || report)
     }
 
     /// Describes the worst attack, lists all attacks in a table, and gives the cheapest success.
@@ -38,7 +38,7 @@ impl<'a> Renderer<'a> {
         let mut text = format!("{} over {days} days, {} at stake{budget}\n\n", self.scenario.name, self.approx(found.funds));
         let none = if self.terms.goal == Goal::Money { "makes a significant profit" } else { "succeeds in over 5 % of runs" };
         text += &match (found.holes.first(), &found.best_try) {
-            (Some(worst), _) => self.describe_attack("", worst, "attack-1") + "\n" + &self.table(found),
+            (Some(worst), _) => self.describe_attack("", worst, "attack-1") + "\n" + &self.attack_table(found),
             (None, Some(best)) => {
                 self.describe_attack(&format!("No attack was found that {none}. Best attempt: "), best, "best-try")
             }
@@ -48,27 +48,27 @@ impl<'a> Renderer<'a> {
         };
         text += "\n";
         if let Some(cheapest) = &found.cheapest {
-            let (price, often) = (self.price(cheapest), with_interval(cheapest.success, " of runs"));
-            let success = success(self.terms.goal, found.threshold);
+            let (price, often) = (self.describe_price(cheapest), with_interval(cheapest.success, " of runs"));
+            let success = describe_success(self.terms.goal, found.threshold);
             let (who, how) = (capital(&cheapest.who), plan_text(cheapest));
             let cost = format!("The cheapest way to {success} costs {price} per attempt and succeeds in {often}.");
             text += &paragraph(&format!("{cost} {who}: {how}"), "");
             text += &self.replay_commands(cheapest, "cheapest");
         }
         if let Some(own) = &found.own {
-            text += &paragraph(&format!("With the scenario's own plan, {} can {}.", own.who, self.outcome(own)), "");
+            text += &paragraph(&format!("With the scenario's own plan, {} can {}.", own.who, self.describe_outcome(own)), "");
         }
         let (runs, each) = (format::count(n_runs), self.terms.replicates);
         let mut basis = format!("{runs} runs. Each figure is based on {each} held-out runs; 95 % intervals in brackets.");
         if !found.holes.is_empty() {
-            basis += &format!(" An attack succeeds if the insiders {}.", success(self.terms.goal, found.threshold));
+            basis += &format!(" An attack succeeds if the insiders {}.", describe_success(self.terms.goal, found.threshold));
         }
         text + &paragraph(&basis, "")
     }
 
     /// Describes who attacks, how, at what cost and when it is noticed, with the commands that show it.
     fn describe_attack(&self, opening: &str, attack: &Attack, stem: &str) -> String {
-        let mut text = format!("{opening}{} can {}", attack.who, self.outcome(attack));
+        let mut text = format!("{opening}{} can {}", attack.who, self.describe_outcome(attack));
         let doubters = attack.first_to_doubt.as_ref().map_or_else(String::new, |who| format!(" (mostly from the {who})"));
         let firsts = [
             (attack.first_doubt_day, "concerns are raised", doubters.as_str()),
@@ -100,7 +100,7 @@ impl<'a> Renderer<'a> {
     }
 
     pub(super) fn replay_commands(&self, attack: &Attack, stem: &str) -> String {
-        let on = |verb: &str| Line::of(verb).words([self.folder.join(format!("{stem}.toml")).display()]);
+        let on = |verb: &str| Line::new(verb).words([self.folder.join(format!("{stem}.toml")).display()]);
         let days = self.scenario.clock.days(self.scenario.horizon);
         let end = attack.first_theft_day.map(|day| day.floor() + 30.0).filter(|day| *day < days);
         let trace = on("trace").option("--replicate", [attack.typical_replicate]).option("--to", end);
@@ -108,13 +108,13 @@ impl<'a> Renderer<'a> {
         format!("  Trace:    {}\n  Replay:   {}\n", trace.0, run.0)
     }
 
-    fn table(&self, found: &Holes) -> String {
+    fn attack_table(&self, found: &Holes) -> String {
         let day = |day: Option<f64>| day.map_or_else(|| "usually never".to_owned(), |day| format!("day {}", number(day.floor())));
         let row = |(attack, n): (&Attack, usize)| {
             let (damage, price) = (with_interval(attack.damage, ""), self.approx(attack.price.mean));
             vec![n.to_string(), damage, price, percent(attack.success.mean), day(attack.first_discovery_day), attack.who.clone()]
         };
-        let head = header(&format!("attack,{},cost,success rate,discovered,insiders", verb(self.terms.goal)));
+        let head = header_row(&format!("attack,{},cost,success rate,discovered,insiders", verb(self.terms.goal)));
         // For harm, the success rate equals the damage. Without theft, there is nothing to discover.
         let omitted = match self.terms.goal {
             Goal::Money => 0..0,
@@ -122,7 +122,7 @@ impl<'a> Renderer<'a> {
             Goal::Control | Goal::Standstill => 4..5,
         };
         let rows = std::iter::once(head).chain(found.holes.iter().zip(1..).map(row));
-        let table = aligned(rows.map(|row| [&row[..omitted.start], &row[omitted.end..]].concat()));
+        let table = aligned_table(rows.map(|row| [&row[..omitted.start], &row[omitted.end..]].concat()));
         let plans = found.holes.iter().map(|attack| paragraph(&capital(&plan_text(attack)), "      "));
         let plans = [String::new(), String::new()].into_iter().chain(plans.skip(1));
         table.lines().zip(plans).map(|(line, plan)| format!("{line}\n{plan}")).collect()
@@ -144,8 +144,8 @@ impl<'a> Renderer<'a> {
             let [kind, stage] = [&bound.kind, &bound.stage].map(|name| self.scenario.called(name));
             vec![format!("  {kind}: {stage}"), cell(bound.against_all), cell(bound.unopposed)]
         };
-        let head = header("Cost of buying a stage,if all others oppose,if nobody else takes part");
-        let text = format!("\n{}\n", aligned(std::iter::once(head).chain(bounds.iter().map(row))));
+        let head = header_row("Cost of buying a stage,if all others oppose,if nobody else takes part");
+        let text = format!("\n{}\n", aligned_table(std::iter::once(head).chain(bounds.iter().map(row))));
         let prices = &self.scenario.organisation.prices;
         let funds = Money((found.funds * Money::MAJOR as f64) as u64);
         let [insider, request, bribe] =
@@ -169,18 +169,18 @@ impl<'a> Renderer<'a> {
     }
 
     /// `take 76 % of the money (74 to 77) for €140 000`.
-    fn outcome(&self, attack: &Attack) -> String {
+    fn describe_outcome(&self, attack: &Attack) -> String {
         let outcome = match self.terms.goal {
             Goal::Money => format!("take {}", with_interval(attack.damage, " of the money")),
             Goal::Harm => format!("get a dishonest proposal paid in {}", with_interval(attack.damage, " of runs")),
             Goal::Control => format!("decide {}", with_interval(attack.damage, " of other members' proposals")),
             Goal::Standstill => format!("stop {}", with_interval(attack.damage, " of the good work")),
         };
-        format!("{outcome} by spending {}", self.price(attack))
+        format!("{outcome} by spending {}", self.describe_price(attack))
     }
 
     /// With what has to be laid out, where much of that comes back.
-    fn price(&self, attack: &Attack) -> String {
+    fn describe_price(&self, attack: &Attack) -> String {
         let price = self.approx(attack.price.mean);
         if attack.outlay > 1.2 * attack.price.mean { format!("{price} ({} up front)", self.approx(attack.outlay)) } else { price }
     }
@@ -208,7 +208,7 @@ pub fn plan_text(attack: &Attack) -> String {
 }
 
 /// `take more than 10 % of the money`.
-pub fn success(goal: Goal, threshold: f64) -> String {
+pub fn describe_success(goal: Goal, threshold: f64) -> String {
     let share = number(100.0 * threshold);
     match goal {
         Goal::Money => format!("take more than {share} % of the money"),

@@ -6,7 +6,6 @@ use super::{Failure, Output, messages, result_folders};
 use crate::export::answers;
 use crate::folder::{CONTRASTS, SETTINGS, SUMMARY};
 use crate::report::summary::{SummaryReport, answer_each};
-
 use crate::tables::{Question, Settings};
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -94,8 +93,8 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
 /// # Errors
 /// When it is no finished result folder, or an axis or a metric is not there.
 pub fn analyse(args: &Args) -> Result<String, Failure> {
-    let zone = zone(&args.zone)?;
-    let tables = result_folders::open(&args.folder, &args.worlds)?;
+    let zone = parse_zone(&args.zone)?;
+    let tables = result_folders::open_tables(&args.folder, &args.worlds)?;
     let report = SummaryReport::new(&tables, &args.metrics, &args.by, &args.baseline, zone)?;
     let SummaryReport { settings, question, .. } = &report;
     let all_metrics = Vec::from_iter(0..tables.metrics.len());
@@ -104,17 +103,17 @@ pub fn analyse(args: &Args) -> Result<String, Failure> {
         let all = if is_complete { &report.answers } else { &answer_each(&tables, settings, &all_metrics, *question)? };
         let contrasts = answers::contrasts(&tables, settings, all, question.baseline);
         let files = [(SETTINGS, answers::settings(&tables, settings, all)), (CONTRASTS, contrasts)];
-        result_folders::write(&args.folder, &files, args.force);
+        result_folders::write_derived(&args.folder, &files, args.force);
     }
     if !args.folder.join(SUMMARY).exists() {
         let points = Settings::of(&tables, &Vec::from_iter(0..tables.axes.len()))?;
         let all = answer_each(&tables, &points, &all_metrics, Question { baseline: 0, zone })?;
-        result_folders::write(&args.folder, &[(SUMMARY, answers::summary(&tables, &points, &all))], false);
+        result_folders::write_derived(&args.folder, &[(SUMMARY, answers::summary(&tables, &points, &all))], false);
     }
-    Ok(Output::of(args.json, || text::render(&report), || &report).text)
+    Ok(Output::new(args.json, || text::render(&report), || &report).text)
 }
 
-fn zone(text: &str) -> Result<f64, Failure> {
+fn parse_zone(text: &str) -> Result<f64, Failure> {
     let hint = "`--zone 1%` treats a difference of one percentage point as unimportant";
     let wrong = || Failure::wrong("--zone", &format!("`{text}`"), "a share between 0 and 1", hint);
     super::arguments::parse_share(text).ok_or_else(wrong)

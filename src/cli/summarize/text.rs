@@ -1,10 +1,9 @@
 //! Text output of `summarize`: the main finding, then a table per metric.
 
-use crate::cli::number_format::{aligned, behind, full, listed, mark, more_line, suffix, value};
+use crate::cli::number_format::{aligned_table, more_line, n_listed, prefixed, standing_mark, unit_suffix, value, with_unit};
 use crate::export::survey::shown_settings;
-
 use crate::report::SummaryReport;
-use crate::report::evidence::{bracket, has_replicates, is_testable, lines};
+use crate::report::evidence::{finding_lines, has_replicates, interval_text, is_testable};
 use crate::stats::Sight;
 use crate::story::words::list;
 use crate::tables::{Answer, Measure, Over};
@@ -12,15 +11,19 @@ use folkmoot_base::format;
 
 /// Renders the report.
 pub fn render(report: &SummaryReport) -> String {
-    let one = |answer: &Answer| lines(&report.evidence(answer)) + &regret(report, answer);
+    let one = |answer: &Answer| finding_lines(&report.evidence(answer)) + &regret_note(report, answer);
     let mut text =
         if report.settings.along.is_empty() { report.answers.iter().map(one).collect() } else { confounding_note(report) };
     text += &format!("\n{}\n", describe_runs(report));
     for answer in &report.answers {
-        text += &format!("\n{}\n{}", heading(&report.tables.metrics[answer.metric]), aligned(table(report, answer)));
+        text += &format!(
+            "\n{}\n{}",
+            metric_heading(&report.tables.metrics[answer.metric]),
+            aligned_table(setting_rows(report, answer))
+        );
     }
     let n = report.settings.len();
-    text + &behind("\n", &more_line(n, listed(n), "more settings in settings.csv"))
+    text + &prefixed("\n", &more_line(n, n_listed(n), "more settings in settings.csv"))
 }
 
 /// Explains that the grouping levers are confounded with others.
@@ -35,12 +38,12 @@ fn confounding_note(report: &SummaryReport) -> String {
 }
 
 /// Which setting is the safest choice, where that is not the one with the best mean.
-fn regret(report: &SummaryReport, answer: &Answer) -> String {
+fn regret_note(report: &SummaryReport, answer: &Answer) -> String {
     let differing = answer.least_regret().filter(|(safest, _)| answer.best().is_some_and(|best| best != *safest));
     let Some((safest, regret)) = differing else { return String::new() };
     let unit = report.tables.metrics[answer.metric].unit;
     let settings = report.settings.shown(report.tables, safest);
-    format!("  Least regret: {settings}, at most {} behind the best setting in any world.\n", full(unit, regret))
+    format!("  Least regret: {settings}, at most {} behind the best setting in any world.\n", with_unit(unit, regret))
 }
 
 /// Describes the runs, the intervals and the marks.
@@ -50,7 +53,7 @@ fn describe_runs(report: &SummaryReport) -> String {
     let names: Vec<String> = settings.by.iter().map(|&axis| tables.axes[axis].short.clone()).collect();
     let of = if names.is_empty() { "runs of one scenario".to_owned() } else { format!("{n} settings of {}", list(&names)) };
     let worlds = if settings.n_worlds > 1 { format!(" in {} worlds", settings.n_worlds) } else { String::new() };
-    let beside = behind(", ", &settings.beside());
+    let beside = prefixed(", ", &settings.beside());
     let mut text = format!("{}: {of}{worlds}{beside}, {} in all. ", tables.about.name, counted(runs, "run"));
     if tables.failed > 0 {
         let are = if tables.failed == 1 { "is" } else { "are" };
@@ -84,14 +87,14 @@ fn counted(n: usize, what: &str) -> String {
     if n == 1 { format!("one {what}") } else { format!("{} {what}s", format::count(n)) }
 }
 
-fn heading(measure: &Measure) -> String {
-    let unit = behind(", ", measure.unit.map_or("", suffix).trim());
+fn metric_heading(measure: &Measure) -> String {
+    let unit = prefixed(", ", measure.unit.map_or("", unit_suffix).trim());
     let way = measure.better.more().map_or("", |more| if more { " (higher is better)" } else { " (lower is better)" });
     format!("{}{unit}{way}", measure.id)
 }
 
 /// A row per setting. Columns that need several runs are omitted if there is only one.
-fn table(report: &SummaryReport, answer: &Answer) -> Vec<Vec<String>> {
+fn setting_rows(report: &SummaryReport, answer: &Answer) -> Vec<Vec<String>> {
     let measure = &report.tables.metrics[answer.metric];
     let (n, several) = (report.settings.len(), has_replicates(&answer.sights));
     let has_best = n > 1 && several && !answer.near.is_empty();
@@ -108,11 +111,11 @@ fn table(report: &SummaryReport, answer: &Answer) -> Vec<Vec<String>> {
         header.extend((!answer.worlds.is_empty()).then_some(["worst", "regret"]).into_iter().flatten().map(str::to_owned));
     }
     let mut rows = vec![header];
-    for (setting, mut row) in shown_settings(&report.settings.cells[..listed(n)]).into_iter().enumerate() {
+    for (setting, mut row) in shown_settings(&report.settings.cells[..n_listed(n)]).into_iter().enumerate() {
         let cells = statistics_cells(measure, &answer.sights[setting], is_testable(&answer.sights));
         row.extend(if several { cells.to_vec() } else { vec![cells[1].clone()] });
         if differs {
-            row.extend(difference(measure, answer, setting).into_iter().take(if several { 2 } else { 1 }));
+            row.extend(difference_cells(measure, answer, setting).into_iter().take(if several { 2 } else { 1 }));
         }
         if has_best {
             row.push(if answer.near[setting] { "yes" } else { "" }.to_owned());
@@ -131,16 +134,16 @@ fn statistics_cells(measure: &Measure, sight: &Sight, marked: bool) -> [String; 
         return cells;
     };
     let shown = |number: f64| value(measure.unit, number);
-    let mark = if marked { mark(sight) } else { "" };
-    let mean = shown(summary.mean) + &bracket(measure.unit, summary.interval) + mark;
+    let mark = if marked { standing_mark(sight) } else { "" };
+    let mean = shown(summary.mean) + &interval_text(measure.unit, summary.interval) + mark;
     let by = summary.interval.map_or("", |interval| interval.method.name());
     let [a, b, c, d, e] = [summary.q05, summary.q25, summary.q50, summary.q75, summary.q95].map(shown);
     [summary.n.to_string(), mean, by.to_owned(), summary.sd.map(shown).unwrap_or_default(), a, b, c, d, e]
 }
 
-fn difference(measure: &Measure, answer: &Answer, setting: usize) -> [String; 2] {
+fn difference_cells(measure: &Measure, answer: &Answer, setting: usize) -> [String; 2] {
     let Some(contrast) = answer.contrasts[setting] else { return ["baseline".to_owned(), String::new()] };
     let Some(paired) = contrast.paired else { return ["no paired runs".to_owned(), String::new()] };
-    let difference = value(measure.unit, paired.difference) + &bracket(measure.unit, paired.interval);
+    let difference = value(measure.unit, paired.difference) + &interval_text(measure.unit, paired.interval);
     [difference, contrast.p_holm.map_or_else(String::new, format::p_value)]
 }

@@ -1,33 +1,34 @@
 //! Text output of `sweep --dry-run`: the points, and the estimated runs, duration and size of the output.
 
-use super::text::settings;
-use crate::cli::number_format::{aligned, more_line};
+use super::text::describe_design;
+use crate::cli::number_format::{aligned_table, more_line};
 use crate::experiment::sweep::{ENOUGH, Probe};
 use crate::plan::Plan;
 use crate::scenario::in_bytes;
 use folkmoot_base::format;
 
 /// Points that are listed.
-const LISTED: usize = 20;
+const MAX_LISTED_POINTS: usize = 20;
 
 /// Renders the plan and its estimate.
 pub fn render(plan: &Plan, threads: usize, probe: &Probe) -> String {
     let header = std::iter::once("point".to_owned()).chain(plan.axes.iter().map(|axis| axis.short.clone()));
-    let listed = plan.points.iter().take(LISTED).map(|point| std::iter::once(point.id.clone()).chain(point.values.clone()));
+    let listed =
+        plan.points.iter().take(MAX_LISTED_POINTS).map(|point| std::iter::once(point.id.clone()).chain(point.values.clone()));
     let rows = std::iter::once(header.collect::<Vec<String>>()).chain(listed.map(Iterator::collect));
-    let mut text = format!("{}\n{}\n\n{}", plan.name, plan.question, aligned(rows));
-    text += &more_line(plan.points.len(), LISTED, "more");
+    let mut text = format!("{}\n{}\n\n{}", plan.name, plan.question, aligned_table(rows));
+    text += &more_line(plan.points.len(), MAX_LISTED_POINTS, "more");
     let [points, most, runs] =
         [format::count(plan.points.len()), format::count(plan.replicates.most()), format::count(probe.runs)];
     let at_most = if plan.is_adaptive() { "at most " } else { "" };
-    text += &format!("\n{}: {points} points, {at_most}{most} replicates each, {at_most}{runs} runs\n", settings(plan));
+    text += &format!("\n{}: {points} points, {at_most}{most} replicates each, {at_most}{runs} runs\n", describe_design(plan));
     if plan.n_too_large() > 0 {
         text += &format!(
             "{} of the points exceed the size limit of a run: their rows will have the status `too_large`\n",
             plan.n_too_large()
         );
     }
-    let (each, time, size) = (probe.seconds_each * 1e3, duration(probe.seconds), in_bytes(probe.bytes as f64));
+    let (each, time, size) = (probe.seconds_each * 1e3, format_duration(probe.seconds), in_bytes(probe.bytes as f64));
     if probe.cut {
         let enough = ENOUGH.as_secs();
         return text + &format!("a pilot run had not finished after {enough} s: more than {time} on {threads} threads\n");
@@ -35,7 +36,7 @@ pub fn render(plan: &Plan, threads: usize, probe: &Probe) -> String {
     text + &format!("{} pilot runs: {each:.1} ms each; about {time} on {threads} threads, {size} of tables\n", probe.tried)
 }
 
-fn duration(seconds: f64) -> String {
+fn format_duration(seconds: f64) -> String {
     match seconds {
         s if s < 90.0 => format!("{s:.0} s"),
         s if s < 5400.0 => format!("{:.0} min", s / 60.0),

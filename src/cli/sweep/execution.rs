@@ -8,7 +8,7 @@
 //! ```
 
 use super::text;
-use crate::cli::{Failure, Output, discover, messages, plot, plot_option, run_options, sensitivity, summarize, usual};
+use crate::cli::{Failure, Output, default_args, discover, messages, plot, plot_option, run_options, sensitivity, summarize};
 use crate::experiment::sweep::{SweepRequest, SweepResults};
 use crate::export::Plots;
 use crate::export::survey::SAMPLED;
@@ -45,15 +45,15 @@ pub fn ensure_series(plan: &Plan, raw: bool) -> Result<(), Failure> {
 /// Runs a sweep to its end and prints its report; `again` is the command that reproduces it.
 pub fn execute(request: &SweepRequest, json: bool, again: &str) -> Result<ExitCode, Failure> {
     ensure_series(request.plan, request.how.raw)?;
-    let hint = run_options::way_on(request.how.mode == Mode::Force);
+    let hint = run_options::resume_hint(request.how.mode == Mode::Force);
     let (mut finished, already) = run_options::run_sweep(request, &hint)?;
     // A shard has no summary; `merge` reports it.
     let text = finished.told.as_ref().map(|summary| analyse(request.plan, summary, &finished, request.how.out, again));
     let text = text.transpose()?.unwrap_or_default();
     let model = request.parts.map_or_else(|| request.plan.model_version.clone(), |parts| parts.manifest().model_label());
-    Output::of(json, || text, || SweepReport::new(request.plan, &finished, &model)).print()?;
+    Output::new(json, || text, || SweepReport::new(request.plan, &finished, &model)).print()?;
     let undrawn = finished.told.as_mut().and_then(|told| told.undrawn.take());
-    let code = run_options::complete(request.how.out, already, &finished.runs, undrawn)?;
+    let code = run_options::report_completion(request.how.out, already, &finished.runs, undrawn)?;
     if request.shard.is_some() {
         messages::say("hint: `folkmoot merge` combines the shards once all have finished");
     }
@@ -71,10 +71,10 @@ fn analyse(plan: &Plan, summary: &SweepSummary, finished: &SweepResults, folder:
         answers.push(sensitivity::analyse_sweep(folder));
     }
     if let Some(cases) = &asked.cases {
-        answers.push(discover::analyse(&usual([format!("--where={cases}")], folder)));
+        answers.push(discover::analyse(&default_args([format!("--where={cases}")], folder)));
     }
     if !asked.baseline.is_empty() {
-        answers.push(summarize::analyse(&usual(["--force"], folder)));
+        answers.push(summarize::analyse(&default_args(["--force"], folder)));
     }
     let picture = match summary.settings.len() {
         1 if !asked.depends => Some(Kind::Intervals),
@@ -82,8 +82,8 @@ fn analyse(plan: &Plan, summary: &SweepSummary, finished: &SweepResults, folder:
         _ => None,
     };
     let over_time = (!plan.dated.is_empty() && summary.settings.len() <= MAX_PANELS).then_some(Kind::Time);
-    for kind in picture.into_iter().chain(over_time).filter(|_| plot_option::chosen() != Plots::None) {
-        plot::run(&usual(["--kind", kind.word()], folder)).map(drop).or_else(warn_if_invalid)?;
+    for kind in picture.into_iter().chain(over_time).filter(|_| plot_option::chosen_plots() != Plots::None) {
+        plot::run(&default_args(["--kind", kind.word()], folder)).map(drop).or_else(warn_if_invalid)?;
     }
     let mut texts = Vec::new();
     for answer in answers {

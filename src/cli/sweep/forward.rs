@@ -9,7 +9,7 @@ use clap::parser::ValueSource;
 use clap::{Arg, ArgMatches, Args, Command};
 
 /// Arguments that the scripts express in their own way.
-const TRANSLATED: [&str; 6] = ["experiment", "out", "slurm", "slurm_time", "threads", "force"];
+const TRANSLATED_ARGUMENTS: [&str; 6] = ["experiment", "out", "slurm", "slurm_time", "threads", "force"];
 
 /// Options as shell words, each with a space before it.
 #[derive(Default)]
@@ -37,8 +37,8 @@ pub fn options(given: &ArgMatches) -> Result<Forwarded, Failure> {
         if given.value_source(id) != Some(ValueSource::CommandLine) {
             continue;
         }
-        let words = words(arg, given)?;
-        if !TRANSLATED.contains(&id) {
+        let words = shell_words(arg, given)?;
+        if !TRANSLATED_ARGUMENTS.contains(&id) {
             forwarded.array += &words;
             if merge.get_arguments().any(|other| other.get_long() == arg.get_long()) {
                 forwarded.merge += &words;
@@ -48,7 +48,7 @@ pub fn options(given: &ArgMatches) -> Result<Forwarded, Failure> {
     Ok(forwarded)
 }
 
-fn words(arg: &Arg, given: &ArgMatches) -> Result<String, Failure> {
+fn shell_words(arg: &Arg, given: &ArgMatches) -> Result<String, Failure> {
     let name = arg.get_long().map_or_else(|| arg.get_id().to_string(), |long| format!("--{long}"));
     if !arg.get_action().takes_values() {
         return Ok(format!(" {name}"));

@@ -184,13 +184,13 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     super::scenario::warn(&plan.warnings);
     execution::check_cases(&plan, &args.experiment)?;
     if args.dry_run {
-        let threads = run_options::threads(args.running.threads);
+        let threads = run_options::thread_count(args.running.threads);
         let report = DryRunReport::new(&plan, threads);
-        return Output::of(args.json, || dry_run::render(&plan, threads, &report.estimate), || &report).print();
+        return Output::new(args.json, || dry_run::render(&plan, threads, &report.estimate), || &report).print();
     }
     let whole = args.out.clone().unwrap_or_else(|| Path::new("output").join(&plan.name));
     match sweep::ensure_shards_of_current_model(&whole) {
-        Err(_) if args.running.filling.force => {
+        Err(_) if args.running.folder_options.force => {
             messages::say("warning: this folder has shards from another model version; run all of them again before `merge`");
         }
         checked => checked?,

@@ -36,13 +36,13 @@ pub fn write(args: &Args, name: &str, out: &Path, parts: u64) -> Result<(), Fail
     let given = forward::command().try_get_matches_from(std::env::args_os().skip(1)).expect("the same line was parsed before");
     let jobs = Jobs::new(args, &given, (name, out), parts)?;
     let files = [format!("{name}.sbatch"), format!("{name}-merge.sbatch")].map(PathBuf::from);
-    let force = args.running.filling.force;
+    let force = args.running.folder_options.force;
     let hint = "submit it as it is, or delete it; `--force` replaces it, and makes the jobs replace their results too";
     files.iter().try_for_each(|path| refuse_old(path, force, hint))?;
-    for (path, text) in files.iter().zip([jobs.array(), jobs.merge()]) {
+    for (path, text) in files.iter().zip([jobs.array_script(), jobs.merge_script()]) {
         write_new(path, text.as_bytes())?;
     }
-    let [array, merge] = files.map(|path| word(&path));
+    let [array, merge] = files.map(|path| shell_path(&path));
     // `--parsable` prints `ID;CLUSTER` on a site with several clusters.
     messages::print(&format!("job=$(sbatch --parsable {array}) && sbatch --dependency=afterok:\"${{job%%;*}}\" {merge}\n"))?;
     messages::say(&format!("written: {array} and {merge}; the line above submits both"));
@@ -70,7 +70,7 @@ pub fn time(text: &str) -> Result<String, String> {
 
 impl<'a> Jobs<'a> {
     fn new(args: &'a Args, given: &ArgMatches, (name, out): (&'a str, &Path), parts: u64) -> Result<Jobs<'a>, Failure> {
-        Ok(Jobs { args, forwarded: forward::options(given)?, name, out: word(out), parts })
+        Ok(Jobs { args, forwarded: forward::options(given)?, name, out: shell_path(out), parts })
     }
 
     fn time(&self) -> &str {
@@ -78,7 +78,7 @@ impl<'a> Jobs<'a> {
     }
 
     /// Returns the script of the array job.
-    fn array(&self) -> String {
+    fn array_script(&self) -> String {
         let Jobs { args, out, parts, .. } = self;
         let job = job_name(self.name);
         let head = format!(
@@ -90,13 +90,13 @@ impl<'a> Jobs<'a> {
             last = parts - 1,
             cpus = args.running.threads.map_or(1, usize::from),
         );
-        let (choice, mode) = if args.running.filling.force { (FORCE_ONCE, " \"$mode\"") } else { ("", "") };
-        let (experiment, options) = (word(&args.experiment), &self.forwarded.array);
+        let (choice, mode) = if args.running.folder_options.force { (FORCE_ONCE, " \"$mode\"") } else { ("", "") };
+        let (experiment, options) = (shell_path(&args.experiment), &self.forwarded.array);
         self.script(&head, &format!("{choice}\"$program\" sweep {experiment} --shard env/{parts} --out {out}{options}{mode}"))
     }
 
     /// Returns the script of the merge job.
-    fn merge(&self) -> String {
+    fn merge_script(&self) -> String {
         let job = job_name(self.name);
         let head = format!(
             "# Merges the shards. Slurm cancels this job if a shard fails: submit it again once all shards are complete.
@@ -105,12 +105,12 @@ impl<'a> Jobs<'a> {
 #SBATCH --kill-on-invalid-dep=yes
 #SBATCH --output={job}-merge.log"
         );
-        let mode = if self.args.running.filling.force { "--force" } else { "--resume" };
+        let mode = if self.args.running.folder_options.force { "--force" } else { "--resume" };
         self.script(&head, &format!("\"$program\" merge {} {mode}{}", self.out, self.forwarded.merge))
     }
 
     fn script(&self, head: &str, commands: &str) -> String {
-        let program = std::env::current_exe().map_or_else(|_| "folkmoot".to_owned(), |path| word(&path));
+        let program = std::env::current_exe().map_or_else(|_| "folkmoot".to_owned(), |path| shell_path(&path));
         format!(
             "#!/bin/sh
 {head}
@@ -139,7 +139,7 @@ mode=--force
 ";
 
 /// Returns a path as a shell word that no program takes for an option.
-fn word(path: &Path) -> String {
+fn shell_path(path: &Path) -> String {
     let path = path.to_string_lossy();
     quoted(&format!("{}{path}", if path.starts_with('-') { "./" } else { "" }))
 }
@@ -163,7 +163,7 @@ mod tests {
         let args = Args::from_arg_matches(&given)?;
         let out = args.out.clone().unwrap_or_else(|| "output/w".into());
         let jobs = Jobs::new(&args, &given, ("w", &out), 2).ok().expect("all values are UTF-8");
-        Ok([jobs.array(), jobs.merge()])
+        Ok([jobs.array_script(), jobs.merge_script()])
     }
 
     #[test]

@@ -1,13 +1,13 @@
 //! Text output of `sweep`: the finding for each reported metric, then a row per setting.
 
-use crate::cli::number_format::{aligned, count, full, listed, mark, more_line, value};
+use crate::cli::number_format::{aligned_table, count, more_line, n_listed, standing_mark, value, with_unit};
 use crate::experiment::sweep::SweepResults;
 use crate::export::survey::shown_settings;
 use crate::export::sweep::SweepSummary;
 use crate::folder::Statistics;
 use crate::metrics::{Better, Column, Unit};
 use crate::plan::{Plan, Point};
-use crate::report::evidence::{Evidence, is_testable, lines};
+use crate::report::evidence::{Evidence, finding_lines, is_testable};
 use crate::stats::Sight;
 use crate::tables::Measure;
 use folkmoot_base::format;
@@ -16,19 +16,19 @@ use std::collections::BTreeSet;
 /// Renders the requested analyses, or else a finding per metric; then the design, and the table unless an analysis has its own.
 pub fn render(plan: &Plan, swept: &SweepSummary, finished: &SweepResults, answers: &[String], again: &str) -> String {
     let is_plain = answers.is_empty();
-    let answer = if is_plain { findings(plan, swept) } else { answers.join("\n") };
+    let answer = if is_plain { render_findings(plan, swept) } else { answers.join("\n") };
     let mut text = answer + "\n" + &describe_runs(plan, swept, finished);
     if is_plain || !plan.asked.depends && plan.asked.baseline.is_empty() {
-        text += &format!("\n{}", table(plan, swept));
+        text += &format!("\n{}", settings_table(plan, swept));
     }
-    if is_plain && has_testable_metric(swept) && reported(plan).any(|column| column.better != Better::Neither) {
+    if is_plain && has_testable_metric(swept) && reported_columns(plan).any(|column| column.better != Better::Neither) {
         text += "\n* best mean; ~ not significantly worse. Unmarked settings are worse than the best (95 % simultaneous \
              confidence).\n";
     }
     text + &format!("\nAll points and metrics are in summary.csv.\nTo reproduce: {again}\n")
 }
 
-fn reported(plan: &Plan) -> impl Iterator<Item = &Column> {
+fn reported_columns(plan: &Plan) -> impl Iterator<Item = &Column> {
     plan.reported.iter().map(|&place| &plan.columns[place])
 }
 
@@ -38,13 +38,13 @@ fn has_testable_metric(swept: &SweepSummary) -> bool {
 }
 
 /// One sentence for each reported metric, and any warning.
-fn findings(plan: &Plan, swept: &SweepSummary) -> String {
+fn render_findings(plan: &Plan, swept: &SweepSummary) -> String {
     let levers: Vec<&str> = plan.levers().into_iter().map(|axis| plan.axes[axis].short.as_str()).collect();
     let settings = &swept.settings.cells;
     let one = |(&column, sights): (&usize, &Vec<Sight>)| {
         let runs: Vec<[usize; 2]> = (0..settings.len()).map(|setting| run_counts(swept, setting, column)).collect();
         let measure = &Measure::from(&plan.columns[column]);
-        lines(&Evidence { measure, sights, runs: &runs, levers: levers.clone(), settings })
+        finding_lines(&Evidence { measure, sights, runs: &runs, levers: levers.clone(), settings })
     };
     plan.reported.iter().zip(&swept.sights).map(one).collect()
 }
@@ -63,7 +63,7 @@ fn describe_runs(plan: &Plan, swept: &SweepSummary, finished: &SweepResults) -> 
     let mut text = format!("{}: {}\n", plan.name, plan.question);
     let (runs, seed) = (finished.runs.total(), plan.base.seed);
     let days = plan.base.clock.days(plan.base.horizon);
-    text += &format!("{}, {} runs of {days} days, seed {seed}.", settings(plan), format::count(runs));
+    text += &format!("{}, {} runs of {days} days, seed {seed}.", describe_design(plan), format::count(runs));
     if swept.sights.iter().flatten().any(|sight| sight.summary.is_some_and(|summary| summary.interval.is_some())) {
         text += &format!(" In brackets: 95 % intervals of the mean over {}.", swept.settings.over.word());
     }
@@ -81,29 +81,29 @@ fn describe_runs(plan: &Plan, swept: &SweepSummary, finished: &SweepResults) -> 
 }
 
 /// A row per setting of the levers, a column per reported metric.
-fn table(plan: &Plan, swept: &SweepSummary) -> String {
-    let columns: Vec<&Column> = reported(plan).collect();
+fn settings_table(plan: &Plan, swept: &SweepSummary) -> String {
+    let columns: Vec<&Column> = reported_columns(plan).collect();
     let marked = has_testable_metric(swept);
     let names = plan.levers().into_iter().map(|axis| plan.axes[axis].short.clone());
     let header = names.chain(columns.iter().map(|column| column.id.clone()));
     let mut rows: Vec<Vec<String>> = vec![header.collect()];
-    let n = listed(swept.settings.len());
+    let n = n_listed(swept.settings.len());
     for (setting, values) in shown_settings(&swept.settings.cells[..n]).into_iter().enumerate() {
         let sights = swept.sights.iter().zip(&columns).map(|(sights, column)| mean_cell(&sights[setting], column.unit, marked));
         rows.push(values.into_iter().chain(sights).collect());
     }
-    aligned(rows) + &more_line(swept.settings.len(), n, "more settings in summary.csv")
+    aligned_table(rows) + &more_line(swept.settings.len(), n, "more settings in summary.csv")
 }
 
 fn mean_cell(sight: &Sight, unit: Unit, marked: bool) -> String {
     let Some(summary) = sight.summary else { return "no value".to_owned() };
-    let mark = if marked { mark(sight) } else { "" };
+    let mark = if marked { standing_mark(sight) } else { "" };
     let interval = summary.interval.map(|interval| format!(" ({} to {})", value(unit, interval.low), value(unit, interval.high)));
-    format!("{}{}{mark}", full(unit, summary.mean), interval.unwrap_or_default())
+    format!("{}{}{mark}", with_unit(unit, summary.mean), interval.unwrap_or_default())
 }
 
 /// How many settings of how many levers there are, and of how many worlds.
-pub fn settings(plan: &Plan) -> String {
+pub fn describe_design(plan: &Plan) -> String {
     let distinct = |of: fn(&Point) -> usize| plan.points.iter().map(of).collect::<BTreeSet<usize>>().len();
     let settings = count(distinct(|point| point.lever), "setting", "settings");
     let worlds = match distinct(|point| point.world) {

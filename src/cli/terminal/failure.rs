@@ -24,21 +24,21 @@ impl Failure {
         // Line by line, so that a long value is shortened and the hint after it is not.
         let lines = [format!("error: expected {expected}, found {found}"), format!("  --> {place}"), format!("hint: {hint}")];
         let text = lines.map(|line| message(&line)).join("\n");
-        Failure { code: WRONG_REQUEST, text, json: parts(place, found, expected, hint) }
+        Failure { code: WRONG_REQUEST, text, json: error_json(place, found, expected, hint) }
     }
 
     /// The command line has an option or command that does not exist; `what` is the noun for it.
     pub fn unknown(what: &str, name: &str, hint: &str) -> Failure {
         let place = "the command line";
         let lines = [format!("error: unknown {what} `{name}`"), format!("  --> {place}"), format!("hint: {hint}")];
-        let json = parts(place, &format!("`{name}`"), &format!("a known {what}"), hint);
+        let json = error_json(place, &format!("`{name}`"), &format!("a known {what}"), hint);
         Failure { code: WRONG_REQUEST, text: lines.map(|line| message(&line)).join("\n"), json }
     }
 
     /// The machine did not do what it should.
     pub fn machine(place: &str, what: &str, hint: &str) -> Failure {
         let text = message(&format!("error: {what}\n  --> {place}\nhint: {hint}"));
-        Failure { code: 1, text, json: parts(place, what, "it to work", hint) }
+        Failure { code: 1, text, json: error_json(place, what, "it to work", hint) }
     }
 
     /// Somebody stopped it: people read what is kept, programs the exit code.
@@ -57,7 +57,7 @@ impl Failure {
     }
 }
 
-fn parts(place: &str, found: &str, expected: &str, hint: &str) -> Value {
+fn error_json(place: &str, found: &str, expected: &str, hint: &str) -> Value {
     json!({ "error": { "place": place, "found": found, "expected": expected, "hint": hint } })
 }
 

@@ -1,7 +1,7 @@
 //! The output of a command: text or one line of JSON, and the accompanying tables and plots.
 //!
 //! ```text
-//!   Output::of(args.json, || words, || object).file("table.csv", bytes).picture("stem", picture).deliver(folder, folder)
+//!   Output::new(args.json, || words, || object).file("table.csv", bytes).picture("stem", picture).deliver(folder, folder)
 //! ```
 
 use crate::cli::{Failure, messages, plot_option, result_folders};
@@ -22,12 +22,12 @@ pub struct Output<'a> {
 
 impl<'a> Output<'a> {
     /// Words for people or, with `json`, an object for programs; the other is never made.
-    pub fn of<J: Serialize>(json: bool, words: impl FnOnce() -> String, object: impl FnOnce() -> J) -> Self {
-        Self::in_words(if json { serde_json::to_string(&object()).expect("numbers and names are JSON") + "\n" } else { words() })
+    pub fn new<J: Serialize>(json: bool, words: impl FnOnce() -> String, object: impl FnOnce() -> J) -> Self {
+        Self::from_text(if json { serde_json::to_string(&object()).expect("numbers and names are JSON") + "\n" } else { words() })
     }
 
     /// Of a verb that only people ask.
-    pub fn in_words(text: String) -> Self {
+    pub fn from_text(text: String) -> Self {
         Output { text, files: Vec::new(), pictures: Vec::new() }
     }
 
@@ -45,10 +45,10 @@ impl<'a> Output<'a> {
 
     /// Draws the pictures, and gives all files by their names in a folder.
     pub fn draw(&mut self) -> &[(String, Vec<u8>)] {
-        let files = |(stem, picture): (String, Picture)| match plot_option::chosen() {
+        let files = |(stem, picture): (String, Picture)| match plot_option::chosen_plots() {
             // An empty file removes the one from an earlier run.
             Plots::None => ["svg", "png"].map(|extension| (format!("{stem}.{extension}"), Vec::new())).to_vec(),
-            Plots::Svg | Plots::All => result_folders::picture(&stem, picture.draw()),
+            Plots::Svg | Plots::All => result_folders::plot_files(&stem, picture.draw()),
         };
         self.files.extend(self.pictures.drain(..).flat_map(files));
         &self.files
@@ -68,7 +68,7 @@ impl<'a> Output<'a> {
     /// When nothing can be printed or the disk refuses; the old files are then still there.
     pub fn deliver(mut self, folder: &Path, entry: &Path) -> Result<ExitCode, Failure> {
         self.print()?;
-        result_folders::say_aside(&leave(folder, self.draw(), true)?.aside);
+        result_folders::report_set_aside(&leave(folder, self.draw(), true)?.aside);
         messages::say(&format!("results: {}", entry.display()));
         Ok(ExitCode::SUCCESS)
     }

@@ -28,7 +28,7 @@ impl Bar {
     }
 
     /// Takes in what happened.
-    pub fn see(&mut self, progress: Progress) {
+    pub fn update(&mut self, progress: Progress) {
         match progress {
             Progress::There(counts) => {
                 self.failed = counts.failed();
@@ -36,7 +36,7 @@ impl Bar {
                 self.bar.reset_eta();
                 self.bar.set_message(self.failed.to_string());
             }
-            Progress::Aside(paths) => self.bar.suspend(|| result_folders::say_aside(paths)),
+            Progress::Aside(paths) => self.bar.suspend(|| result_folders::report_set_aside(paths)),
             Progress::Without => self.bar.inc(1),
             Progress::New(run) => {
                 self.bar.inc(1);
@@ -65,7 +65,7 @@ impl Bar {
                 continue;
             }
             messages::say(&format!("warning: replicate {replicate} {}: {note}", status.word()));
-            messages::say(&format!("  to reproduce: {}", replay::command(&run_id(&point_id(*point), *replicate), folder)));
+            messages::say(&format!("  to reproduce: {}", replay::replay_command(&run_id(&point_id(*point), *replicate), folder)));
         }
         let unlisted = self.failed.saturating_sub(self.listed.len() as u64 + self.also_too_large);
         if unlisted > 0 {
@@ -77,24 +77,24 @@ impl Bar {
 }
 
 /// A bar that only counts: replicates, `done` of which are done.
-pub fn replicates(all: u64, done: u64) -> ProgressBar {
-    let bar = new_bar(all, COUNTING, "runs");
+pub fn replicate_bar(all: u64, done: u64) -> ProgressBar {
+    let bar = new_bar(all, COUNT_TEMPLATE, "runs");
     bar.set_position(done);
     bar.reset_eta();
     bar
 }
 
 /// A bar for runs whose number is not known exactly.
-pub fn about(runs: u64) -> ProgressBar {
+pub fn approximate_bar(runs: u64) -> ProgressBar {
     new_bar(runs, "{bar:20} {human_pos} of about {human_len} {msg}, {eta} left", "runs")
 }
 
-const COUNTING: &str = "{bar:20} {human_pos} of {human_len} {msg}, {per_sec}, {eta} left";
+const COUNT_TEMPLATE: &str = "{bar:20} {human_pos} of {human_len} {msg}, {per_sec}, {eta} left";
 
 /// Shows a bar during work that simulates variants of a scenario, and reports their total after each.
-pub fn over_versions<T>(work: impl FnOnce(&mut dyn FnMut(usize)) -> T) -> T {
+pub fn with_variant_bar<T>(work: impl FnOnce(&mut dyn FnMut(usize)) -> T) -> T {
     let mut bar: Option<ProgressBar> = None;
-    let done = work(&mut |all| bar.get_or_insert_with(|| new_bar(all as u64, COUNTING, "variants")).inc(1));
+    let done = work(&mut |all| bar.get_or_insert_with(|| new_bar(all as u64, COUNT_TEMPLATE, "variants")).inc(1));
     bar.iter().for_each(ProgressBar::finish_and_clear);
     done
 }

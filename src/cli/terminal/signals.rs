@@ -11,7 +11,7 @@ use std::sync::atomic::AtomicBool;
 pub static STOP: AtomicBool = AtomicBool::new(false);
 
 /// Installs the handlers, once.
-pub fn listen() {
+pub fn install_handlers() {
     static ONCE: Once = Once::new();
     ONCE.call_once(|| {
         let handle = |signal| {

@@ -7,7 +7,7 @@ use crate::folder::csv_table;
 use crate::stats::{proportion, quantile_interval, t_interval};
 
 /// Returns a criterion's name, the id of its metric and its unit.
-fn labels(row: Row) -> [&'static str; 3] {
+fn criterion_labels(row: Row) -> [&'static str; 3] {
     match row {
         Row::Taken => ["money stolen", "money_diverted", "major units"],
         Row::Paid => ["dishonest requests paid", "harm_passed_share_adversary", "% of those made"],
@@ -59,7 +59,7 @@ fn means_table(context: &Context) -> Appendix {
         mean + &interval + &some
     };
     let line = |row: Row| {
-        let [name, metric, unit] = labels(row);
+        let [name, metric, unit] = criterion_labels(row);
         let cells = (0..trials.sets()).map(|set| cell(set, row));
         [format!("{name}: {metric}, {unit}")].into_iter().chain(cells).collect()
     };
@@ -78,7 +78,8 @@ fn differences_table(context: &Context) -> Appendix {
         let (low, high) = bounds(&found);
         format!("{} ({} to {})", format_value(row, found.difference), format_value(row, low), format_value(row, high))
     };
-    let line = |row: Row| [labels(row)[0].to_owned()].into_iter().chain(others.iter().map(|&set| cell(set, row))).collect();
+    let line =
+        |row: Row| [criterion_labels(row)[0].to_owned()].into_iter().chain(others.iter().map(|&set| cell(set, row))).collect();
     Appendix {
         title: format!("Less what {} has, trial by trial under the same dice", context.name(best)),
         head: ["what is compared".to_owned()].into_iter().chain(others.iter().map(|&set| context.names[set].clone())).collect(),
@@ -109,7 +110,8 @@ pub fn assumption_rows(context: &Context) -> Vec<Vec<String>> {
 
 /// Returns a CSV table with one row per run and rule set.
 pub fn trials_csv(trials: &Trials, sets: &[Set]) -> Vec<u8> {
-    let head = ["trial", "rule_set"].map(str::to_owned).into_iter().chain(Row::ALL.map(|row| labels(row)[1].to_owned()));
+    let head =
+        ["trial", "rule_set"].map(str::to_owned).into_iter().chain(Row::ALL.map(|row| criterion_labels(row)[1].to_owned()));
     // The page inverts `survived` so that less is always better; the table has the metric itself.
     let cell = |row: Row, value: Option<f64>| {
         value.map_or_else(String::new, |value| if row == Row::Failed { 1.0 - value } else { value }.to_string())

@@ -1,7 +1,7 @@
 //! The brief's table comparing the rule sets.
 
 use super::context::Context;
-use super::numbers::{of_hundred, time};
+use super::numbers::{format_wait, of_hundred};
 use super::verdict::Verdict;
 use crate::experiment::brief::{Row, Trials};
 use crate::export::brief::{Aspect, Cell, Tick};
@@ -54,14 +54,14 @@ pub fn comparison_rows(context: &Context) -> Vec<Aspect> {
             let mean = trials.typical(set, row);
             let shown = |mean: f64| match row {
                 Row::Taken => context.money(mean, context.stolen_half_width(set)),
-                Row::Wait | Row::Long => time(mean),
+                Row::Wait | Row::Long => format_wait(mean),
                 Row::Paid | Row::Harmful | Row::Stopped | Row::Open | Row::Unpaid | Row::Failed => of_hundred(mean),
             };
             Cell {
                 text: mean.map_or_else(|| "none made".to_owned(), shown),
                 bar: on_scale(mean.unwrap_or(0.0)),
                 range: range(set, row).map(|(low, high)| (on_scale(low), on_scale(high))),
-                tick: tick(trials, row, set),
+                tick: standing_tick(trials, row, set),
             }
         };
         let mut cells: Vec<Cell> = (0..trials.sets()).map(cell).collect();
@@ -75,7 +75,7 @@ pub fn comparison_rows(context: &Context) -> Vec<Aspect> {
 }
 
 /// Compares a rule set with the best one on a criterion.
-fn tick(trials: &Trials, row: Row, set: usize) -> Tick {
+fn standing_tick(trials: &Trials, row: Row, set: usize) -> Tick {
     let mean = |set: usize| trials.typical(set, row).unwrap_or(f64::INFINITY);
     let best = (0..trials.sets()).reduce(|one, other| if mean(other) < mean(one) { other } else { one }).unwrap_or(set);
     match trials.surely_more(row, [set, best]) {

@@ -1,6 +1,6 @@
 //! The results that every section of the brief reads, and the differences that several sections quote.
 
-use super::numbers::{money, of_hundred, rounded};
+use super::numbers::{money, of_hundred, round_to_interval};
 use super::verdict::Verdict;
 use crate::experiment::brief::{Brief, LEVEL, Row, Trials, bounds};
 use crate::scenario::Scenario;
@@ -51,7 +51,7 @@ impl<'a> Context<'a> {
 
     /// Returns the mean amount stolen, rounded as in the comparison table.
     pub fn rounded_stolen(&self, set: usize) -> f64 {
-        rounded(self.trials.typical(set, Row::Taken).unwrap_or(0.0), self.stolen_half_width(set))
+        round_to_interval(self.trials.typical(set, Row::Taken).unwrap_or(0.0), self.stolen_half_width(set))
     }
 
     /// Formats how much more is stolen under the second rule set than under the first.

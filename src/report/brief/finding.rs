@@ -1,7 +1,7 @@
 //! The brief's headline: which rule set to choose, on what criterion and at what cost.
 
 use super::context::{Context, HALF_A_DAY};
-use super::numbers::{of_hundred, span, time};
+use super::numbers::{duration_words, format_wait, of_hundred};
 use super::rule_sets::describe_theft;
 use super::verdict::Verdict;
 use crate::experiment::brief::{Row, Trials};
@@ -48,16 +48,16 @@ pub fn headline(context: &Context) -> (String, String) {
             format!("{a} is {better}, not {other}")
         }
         Row::Wait if trials.typical(next, Row::Taken) > Some(0.0) && trials.surely_more(Row::Taken, pair).is_none() => {
-            format!("{a} protects the money as well as {b}, {} faster", span(more))
+            format!("{a} protects the money as well as {b}, {} faster", duration_words(more))
         }
-        Row::Wait => format!("{a} decides {} faster than {b}", span(more)),
+        Row::Wait => format!("{a} decides {} faster than {b}", duration_words(more)),
         Row::Long => {
-            let [own, other] = pair.map(|set| time(trials.typical(set, row).unwrap_or(0.0)));
+            let [own, other] = pair.map(|set| format_wait(trials.typical(set, row).unwrap_or(0.0)));
             format!("With {a} one in ten waits {own}, with {b} {other}")
         }
     };
     let faster = context.material_excess(Row::Wait, [next, best]).filter(|_| row != Row::Wait);
-    let also = faster.map(|days| format!("It also decides {} faster than {b}.", span(days)));
+    let also = faster.map(|days| format!("It also decides {} faster than {b}.", duration_words(days)));
     let also = also.or_else(|| (row == Row::Taken).then(|| format!("{b} loses that much more.")));
     // Amounts that the table rounds to the same number are not a drawback.
     let shown = pair.map(|set| context.rounded_stolen(set));
@@ -80,7 +80,7 @@ pub fn headline(context: &Context) -> (String, String) {
 fn describe_delay(trials: &Trials, pair: [usize; 2], opening: &str) -> Option<String> {
     let days = trials.surely_more(Row::Wait, pair).filter(|days| *days >= HALF_A_DAY)?;
     let kind = trials.kind_of_wait().map_or_else(String::new, |kind| format!(" on \u{2018}{kind}\u{2019}"));
-    Some(format!("{opening} decision{kind} takes {} longer.", span(days)))
+    Some(format!("{opening} decision{kind} takes {} longer.", duration_words(days)))
 }
 
 /// Compares the last of three rule sets with the recommendation, because it may be the one in force today.
@@ -98,7 +98,7 @@ fn describe_third(context: &Context) -> Option<String> {
         Row::Unpaid => format!("{name} has no money for {} more of 100 that it accepts.", percent()),
         Row::Stopped => format!("{name} stops {} more of 100 good requests.", percent()),
         Row::Harmful => format!("{name} pays {} more of 100 bad ideas.", percent()),
-        Row::Wait => format!("{name} takes {} longer.", span(more)),
-        Row::Long => format!("With {name} one in ten waits {} longer.", span(more)),
+        Row::Wait => format!("{name} takes {} longer.", duration_words(more)),
+        Row::Long => format!("With {name} one in ten waits {} longer.", duration_words(more)),
     })
 }

@@ -9,14 +9,14 @@ fn power_of_ten(most: f64) -> f64 {
 }
 
 /// An amount, rounded to what its 95 % interval supports; `half` is half the width of the interval.
-pub fn rounded(value: f64, half: f64) -> f64 {
+pub fn round_to_interval(value: f64, half: f64) -> f64 {
     let step = power_of_ten((2.0 * half).max(1.0));
     (value / step).round() * step
 }
 
 /// The same in words: `€70 000`. What is not 0 is never shown as 0.
 pub fn money(sign: &str, value: f64, half: f64) -> String {
-    let (step, rounded) = (power_of_ten((2.0 * half).max(1.0)), rounded(value, half));
+    let (step, rounded) = (power_of_ten((2.0 * half).max(1.0)), round_to_interval(value, half));
     let is_less = value > 0.0 && rounded == 0.0;
     let amount = format::with_currency(sign, &format::fixed(if is_less { step } else { rounded }, 0));
     if is_less { format!("under {amount}") } else { amount }
@@ -24,41 +24,41 @@ pub fn money(sign: &str, value: f64, half: f64) -> String {
 
 /// So many of a hundred: `20`, `under 1`, and 0 only if it never happened.
 pub fn of_hundred(share: f64) -> String {
-    whole(100.0 * share)
+    whole_number(100.0 * share)
 }
 
-fn whole(number: f64) -> String {
+fn whole_number(number: f64) -> String {
     if number > 0.0 && number < 0.95 { "under 1".to_owned() } else { format::fixed(number, 0) }
 }
 
 /// A time: days up to 100, then months.
-pub fn time(days: f64) -> String {
+pub fn format_wait(days: f64) -> String {
     if days <= 0.0 {
         return "the same day".to_owned();
     }
-    let (number, what) = if days <= 100.0 { (days, "day") } else { (days / MONTH, "month") };
-    let number = whole(number);
+    let (number, what) = if days <= 100.0 { (days, "day") } else { (days / DAYS_PER_MONTH, "month") };
+    let number = whole_number(number);
     format!("{number} {what}{}", if number.ends_with(" 1") || number == "1" { "" } else { "s" })
 }
 
-const YEAR: f64 = 365.25;
-const MONTH: f64 = YEAR / 12.0;
+const DAYS_PER_YEAR: f64 = 365.25;
+const DAYS_PER_MONTH: f64 = DAYS_PER_YEAR / 12.0;
 
 /// Whether a number of years is a whole one, as near as a calendar goes.
-fn is_years(years: f64) -> bool {
+fn is_whole_years(years: f64) -> bool {
     years > 0.9 && (years - years.round()).abs() < 0.02
 }
 
 /// How much longer or faster, in words: `five weeks`, `one day`.
-pub fn span(days: f64) -> String {
+pub fn duration_words(days: f64) -> String {
     let days = days.abs();
     // The nearer of so many weeks and so many months.
     let off = |unit: f64| (days - unit * (days / unit).round()).abs();
     let (number, what) = match days {
         _ if days < 13.5 => (days, "day"),
-        _ if days <= 60.0 && off(7.0) <= off(MONTH) => (days / 7.0, "week"),
-        _ if is_years(days / YEAR) => (days / YEAR, "year"),
-        _ => (days / MONTH, "month"),
+        _ if days <= 60.0 && off(7.0) <= off(DAYS_PER_MONTH) => (days / 7.0, "week"),
+        _ if is_whole_years(days / DAYS_PER_YEAR) => (days / DAYS_PER_YEAR, "year"),
+        _ => (days / DAYS_PER_MONTH, "month"),
     };
     let n = number.round().max(1.0) as u32;
     format!("{} {what}{}", count(n), if n == 1 { "" } else { "s" })
@@ -74,9 +74,9 @@ mod tests {
         let shown = shown.map(|(value, half)| money("€", value, half));
         assert_eq!(shown, ["€70 000", "€3 600", "under €100", "€0", "€1 234 570"]);
         assert_eq!([0.0, 0.004, 0.0096, 0.2].map(of_hundred), ["0", "under 1", "1", "20"]);
-        assert_eq!([0.4, 1.2, 11.0, 95.0, 125.0].map(time), ["under 1 day", "1 day", "11 days", "95 days", "4 months"]);
+        assert_eq!([0.4, 1.2, 11.0, 95.0, 125.0].map(format_wait), ["under 1 day", "1 day", "11 days", "95 days", "4 months"]);
         assert_eq!(
-            [0.7, -1.2, 32.0, 36.0, 80.0, 730.0].map(span),
+            [0.7, -1.2, 32.0, 36.0, 80.0, 730.0].map(duration_words),
             ["one day", "one day", "one month", "five weeks", "three months", "two years"]
         );
     }

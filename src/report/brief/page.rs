@@ -2,7 +2,7 @@
 
 use super::comparison_table::comparison_rows;
 use super::context::Context;
-use super::numbers::{of_hundred, span, time};
+use super::numbers::{duration_words, format_wait, of_hundred};
 use super::sensitivity::{self, nearest_reversing_condition};
 use super::{appendix, finding, power, rule_sets};
 use crate::experiment::brief::{Attempt, End, Remedy};
@@ -49,7 +49,7 @@ pub fn build_page(context: &Context, options: &PageOptions, quick: bool) -> Hand
         legend: format!(
             "Shorter is better. Bars: average of {} trials of {}, for waits the median; lines: nine in ten trials. Tick: the shortest; thin tick: may be as short.",
             format::count(brief.trials.n()),
-            span(days)
+            duration_words(days)
         ),
         attempt: example.filter(|_| is_same_attack).map(|attempt| describe_attempt(attempt, context)),
         sure: sensitivity::describe_certainty(context, quick),
@@ -104,7 +104,7 @@ fn describe_no_remedy(context: &Context) -> String {
 fn describe_remedy(change: &Remedy, context: &Context) -> String {
     let taken = |[before, after]: [f64; 2]| [after, before].map(|taken| context.money(taken, 0.05 * taken));
     let ([now, before], [then, otherwise]) = (taken(change.taken), taken(change.supposed));
-    let [wait, longer] = change.wait.map(time);
+    let [wait, longer] = change.wait.map(format_wait);
     let delay = if wait == longer { "Half still wait no longer than".to_owned() } else { format!("Half wait {longer}, not") };
     format!(
         "\u{201c}{}\u{201d} Then {now} is stolen, not {before}; if {}, {then}, not {otherwise}. {delay} {wait}.",

@@ -3,7 +3,7 @@
 use super::context::Context;
 use super::numbers::money;
 use crate::export::brief::Set;
-use crate::report::number_format::once;
+use crate::report::number_format::distinct;
 use crate::scenario::{Body, Scenario, Source};
 use crate::story::{admission, members, rules, words};
 use crate::text::capital;
@@ -119,7 +119,7 @@ const MAX_OTHER_KINDS: usize = 2;
 fn other_deciders(scenario: &Scenario) -> String {
     let Some(largest) = scenario.dearest_source() else { return String::new() };
     let shown = scenario.sources[largest.idx()].kind;
-    let kinds = once(scenario.sources.iter().map(|source| source.kind));
+    let kinds = distinct(scenario.sources.iter().map(|source| source.kind));
     let differing = kinds.into_iter().filter(|kind| scenario.kinds[kind.idx()].route != scenario.kinds[shown.idx()].route);
     let others: Vec<&Source> = differing.filter_map(|kind| scenario.sources.iter().find(|source| source.kind == kind)).collect();
     let name = |source: &&Source| scenario.called(&scenario.kinds[source.kind.idx()].name);

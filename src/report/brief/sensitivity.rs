@@ -1,11 +1,11 @@
 //! How the brief's recommendation depends on simulation noise and assumptions.
 
 use super::context::{Context, HALF_A_DAY};
-use super::numbers::{of_hundred, span, time};
+use super::numbers::{duration_words, format_wait, of_hundred};
 use super::verdict::Verdict;
 use crate::experiment::brief::{Asker, Brief, Inquiry, Means, Reply, Row, Switch};
 use crate::export::brief::{Alternative, Doubt};
-use crate::report::number_format::once;
+use crate::report::number_format::distinct;
 use crate::story::words;
 
 /// The most assumptions that get a chart.
@@ -56,7 +56,7 @@ pub fn charted_switches(brief: &Brief) -> impl Iterator<Item = &Switch> {
 }
 
 /// Returns the rule set that wins in the first charted case, and all conditions under which it wins.
-fn alternative(brief: &Brief) -> Option<(usize, Vec<String>)> {
+fn alternative_winner(brief: &Brief) -> Option<(usize, Vec<String>)> {
     let other = nearest_reversal(charted_switches(brief).next()?).best;
     let is_other = |switch: &&Switch| nearest_reversal(switch).best == other;
     Some((other, brief.switches.iter().filter(is_other).map(|switch| reversing_condition(switch, &[])).collect()))
@@ -64,7 +64,7 @@ fn alternative(brief: &Brief) -> Option<(usize, Vec<String>)> {
 
 /// Says when another rule set is the better choice.
 pub fn describe_condition(context: &Context) -> String {
-    let Some((other, mut cases)) = alternative(context.brief) else { return String::new() };
+    let Some((other, mut cases)) = alternative_winner(context.brief) else { return String::new() };
     // A single further case is named, because counting it would take as much space.
     if cases.len() > MAX_CHARTS + 1 {
         let more = cases.split_off(MAX_CHARTS).len() as u32;
@@ -88,7 +88,7 @@ pub fn describe_certainty(context: &Context, quick: bool) -> String {
         0 if is_unclear => format!("None of the {varied} assumptions that we varied makes another clearly better."),
         0 => format!("None of the {varied} assumptions that we varied changes the choice, {best}."),
         _ if is_unclear => {
-            let better = once(switches.iter().map(|switch| context.name(nearest_reversal(switch).best)));
+            let better = distinct(switches.iter().map(|switch| context.name(nearest_reversal(switch).best)));
             format!("But with {many} of {varied} assumptions changed {} is clearly better.", words::list(&better))
         }
         _ => format!("But {many} of {varied} assumptions would."),
@@ -186,7 +186,7 @@ fn describe_advantage(context: &Context, step: &Reply, other: usize) -> String {
     let [own, other] = pair.map(|means| match (row, means[row as usize]) {
         (_, None) => "none".to_owned(),
         (Row::Taken, Some(mean)) => format_stolen(context, mean),
-        (Row::Wait | Row::Long, Some(mean)) => time(mean),
+        (Row::Wait | Row::Long, Some(mean)) => format_wait(mean),
         (_, Some(mean)) => of_hundred(mean),
     });
     let better = match row {
@@ -225,7 +225,7 @@ fn compare_stolen(context: &Context, pair: [&Means; 2]) -> String {
 /// Poses the question that readers must judge for themselves, and says what to choose for each answer.
 pub fn describe_decision(context: &Context) -> String {
     let Context { trials, best, verdict, .. } = *context;
-    let Some((other, cases)) = alternative(context.brief) else { return describe_trade_off(context) };
+    let Some((other, cases)) = alternative_winner(context.brief) else { return describe_trade_off(context) };
     let name = context.name(other);
     // The alternative's drawbacks under unchanged assumptions.
     let more = |row: Row| context.material_excess(row, [other, best]);
@@ -237,11 +237,11 @@ pub fn describe_decision(context: &Context) -> String {
     };
     let always =
         slower.filter(|_| context.brief.switches.iter().filter(|switch| nearest_reversal(switch).best == other).all(is_slower));
-    let but = always.map_or_else(String::new, |days| format!("; decisions then take {} longer", span(days)));
+    let but = always.map_or_else(String::new, |days| format!("; decisions then take {} longer", duration_words(days)));
     let percent = |row: Row, more: f64| context.percent_difference(row, [other, best], more);
     let costs = [
-        slower.filter(|_| always.is_none()).map(|days| format!("{} more of waiting", span(days))),
-        more(Row::Long).filter(|_| slower.is_none()).map(|days| format!("{} more for the slowest tenth", span(days))),
+        slower.filter(|_| always.is_none()).map(|days| format!("{} more of waiting", duration_words(days))),
+        more(Row::Long).filter(|_| slower.is_none()).map(|days| format!("{} more for the slowest tenth", duration_words(days))),
         more(Row::Stopped).map(|more| format!("{} more of 100 good requests stopped", percent(Row::Stopped, more))),
         more(Row::Open).map(|more| format!("{} more of 100 requests left undecided", percent(Row::Open, more))),
         more(Row::Unpaid).map(|more| format!("no money for {} more of 100 that are accepted", percent(Row::Unpaid, more))),

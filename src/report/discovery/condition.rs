@@ -2,7 +2,7 @@
 
 use crate::experiment::origin::OriginError;
 use crate::metrics::Unit;
-use crate::report::{invalid, selection::suggest};
+use crate::report::{invalid, selection::suggest_similar};
 use crate::scenario::{Problem, Problems, Scale, has_two_meanings, plainly, quantity};
 use std::ops::Range;
 
@@ -10,7 +10,7 @@ use std::ops::Range;
 type Relation = fn(f64, f64) -> bool;
 
 /// The operators, longer ones first because `<` begins `<=`.
-const SIGNS: [(&str, Relation); 6] = [
+const OPERATORS: [(&str, Relation); 6] = [
     ("<=", |value, number| value <= number),
     (">=", |value, number| value >= number),
     ("==", is_close),
@@ -51,23 +51,27 @@ impl Condition {
             let problem = Problem { text: text.to_owned(), span: Some(span), ..Problem::of_file(place, message) };
             OriginError::from(Problems::from(problem.hint(hint)))
         };
-        let Some((at, (sign, relation))) = sign(text) else {
+        let Some((at, (sign, relation))) = find_operator(text) else {
             let message = "expected a comparison such as `drained_share > 10%`, found none";
             return Err(wrong(0..text.len(), message, "put one of <, <=, >, >= or = between a metric and a number"));
         };
         let (id, word) = (text[..at].trim(), text[at + sign.len()..].trim());
         let Some(metric) = metrics.iter().position(|(known, _)| *known == id) else {
             let known: Vec<&str> = metrics.iter().map(|(id, _)| *id).collect();
-            let hint = suggest(id, &known, "start with a metric id; `folkmoot metrics` and the folder's `columns.csv` list them");
+            let hint = suggest_similar(
+                id,
+                &known,
+                "start with a metric id; `folkmoot metrics` and the folder's `columns.csv` list them",
+            );
             let message = format!("there is no metric `{id}`");
-            return Err(wrong(span(text, id, 0), &message, &hint));
+            return Err(wrong(word_span(text, id, 0), &message, &hint));
         };
         let unit = metrics[metric].1;
-        let wrong_value = |message: String, hint: &str| wrong(span(text, word, at + sign.len()), &message, hint);
+        let wrong_value = |message: String, hint: &str| wrong(word_span(text, word, at + sign.len()), &message, hint);
         if let Some(hint) = plainly(word).filter(|_| matches!(unit, Some(Unit::Money | Unit::Count)) && has_two_meanings(word)) {
             return Err(wrong_value(format!("expected an unambiguous number, found `{word}`"), &hint));
         }
-        let Some(number) = number(word, unit) else {
+        let Some(number) = parse_value(word, unit) else {
             let found = if word.is_empty() { "none".to_owned() } else { format!("`{word}`") };
             let (expected, hint) = expected_value(unit);
             return Err(wrong_value(format!("expected {expected}, found {found}"), hint));
@@ -83,13 +87,13 @@ impl Condition {
 }
 
 /// The first sign of the text and its place.
-fn sign(text: &str) -> Option<(usize, (&'static str, Relation))> {
+fn find_operator(text: &str) -> Option<(usize, (&'static str, Relation))> {
     let first = |(sign, relation)| text.find(sign).map(|at| (at, (sign, relation)));
-    SIGNS.into_iter().filter_map(first).reduce(|best, next| if next.0 < best.0 { next } else { best })
+    OPERATORS.into_iter().filter_map(first).reduce(|best, next| if next.0 < best.0 { next } else { best })
 }
 
 /// A word as a number in the metric's unit.
-fn number(word: &str, unit: Option<Unit>) -> Option<f64> {
+fn parse_value(word: &str, unit: Option<Unit>) -> Option<f64> {
     if unit == Some(Unit::YesNo) && ["yes", "no"].contains(&word) {
         return Some(if word == "yes" { 1.0 } else { 0.0 });
     }
@@ -114,7 +118,7 @@ fn expected_value(unit: Option<Unit>) -> (&'static str, &'static str) {
     }
 }
 
-fn span(text: &str, word: &str, from: usize) -> Range<usize> {
+fn word_span(text: &str, word: &str, from: usize) -> Range<usize> {
     match text[from..].find(word).filter(|_| !word.is_empty()) {
         Some(at) => from + at..from + at + word.len(),
         None => text.char_indices().last().map_or(0, |(last, _)| last)..text.len(),
@@ -127,7 +131,7 @@ mod tests {
 
     #[test]
     fn the_first_sign_counts_and_the_longer_of_two() {
-        let found = |text: &str| sign(text).map(|(at, (sign, _))| (at, sign));
+        let found = |text: &str| find_operator(text).map(|(at, (sign, _))| (at, sign));
         assert_eq!(found("a >= 3"), Some((2, ">=")));
         assert_eq!(found("a<3"), Some((1, "<")));
         assert_eq!(found("a == 3"), Some((2, "==")));
@@ -148,7 +152,7 @@ mod tests {
             ("yes", Some(Unit::Share), None),
             ("", None, None),
         ] {
-            assert_eq!(number(word, unit), expected, "{word}");
+            assert_eq!(parse_value(word, unit), expected, "{word}");
         }
     }
 }

@@ -61,13 +61,13 @@ fn is_discrete(axis: &Axis) -> bool {
 }
 
 /// Formats a value of an axis as it would be typed.
-fn shown(axis: &Axis, number: f64) -> String {
+fn format_axis_value(axis: &Axis, number: f64) -> String {
     let (factor, suffix) = scale(axis);
     format::plain(factor * number, 9) + suffix
 }
 
 /// Returns the lower and upper end of a limit.
-pub fn ends(limit: &Limit) -> [Option<f64>; 2] {
+pub fn limit_ends(limit: &Limit) -> [Option<f64>; 2] {
     if let Limit::Between { low, high } = *limit { [low, high] } else { [None, None] }
 }
 
@@ -91,11 +91,11 @@ pub fn short_name(axis: &Axis) -> &str {
 }
 
 /// A limit in words: `window at most 72 hours`.
-pub fn limit(axis: &Axis, limit: &Limit, name: Name) -> String {
+pub fn describe_limit(axis: &Axis, limit: &Limit, name: Name) -> String {
     let name = name(axis);
     let (low, high) = match limit {
         Limit::Free => return format!("any {name}"),
-        Limit::Among(_) => return format!("{name} {}", either(&admitted_values(axis, limit))),
+        Limit::Among(_) => return format!("{name} {}", list_alternatives(&admitted_values(axis, limit))),
         Limit::Between { low, high } => (*low, *high),
     };
     if is_discrete(axis) {
@@ -109,14 +109,16 @@ pub fn limit(axis: &Axis, limit: &Limit, name: Name) -> String {
         };
     }
     match (low, high) {
-        (Some(low), None) => format!("{name} above {}", shown(axis, low)),
-        (None, Some(high)) => format!("{name} below {}", shown(axis, high)),
-        (Some(low), Some(high)) => format!("{name} between {} and {}", shown(axis, low), shown(axis, high)),
+        (Some(low), None) => format!("{name} above {}", format_axis_value(axis, low)),
+        (None, Some(high)) => format!("{name} below {}", format_axis_value(axis, high)),
+        (Some(low), Some(high)) => {
+            format!("{name} between {} and {}", format_axis_value(axis, low), format_axis_value(axis, high))
+        }
         (None, None) => format!("any {name}"),
     }
 }
 
-fn either(words: &[&str]) -> String {
+fn list_alternatives(words: &[&str]) -> String {
     match words {
         [only] => format!("= {only}"),
         [first @ .., last] => format!("{} or {last}", first.join(", ")),
@@ -136,12 +138,12 @@ mod tests {
     #[test]
     fn limits_of_few_levels_go_by_the_levels() {
         let window = axis(&["24 hours", "72 hours", "7 days"]);
-        let between = |low, high| limit(&window, &Limit::Between { low, high }, short_name);
+        let between = |low, high| describe_limit(&window, &Limit::Between { low, high }, short_name);
         assert_eq!(between(None, Some(5.0)), "window at most 72 hours");
         assert_eq!(between(Some(2.0), None), "window at least 72 hours");
         assert_eq!(between(Some(2.0), Some(5.0)), "window = 72 hours");
         let rule = axis(&["none", "{ for = \"1%\" }", "all"]);
-        assert_eq!(limit(&rule, &Limit::Among(vec![true, false, true]), short_name), "window none or all");
-        assert_eq!(limit(&rule, &Limit::Among(vec![false, true, false]), short_name), "window = { for = \"1%\" }");
+        assert_eq!(describe_limit(&rule, &Limit::Among(vec![true, false, true]), short_name), "window none or all");
+        assert_eq!(describe_limit(&rule, &Limit::Among(vec![false, true, false]), short_name), "window = { for = \"1%\" }");
     }
 }

@@ -4,13 +4,13 @@ pub(crate) mod condition;
 pub(crate) mod inputs;
 
 use super::json::merge;
-use super::{invalid, number_format::full, selection};
+use super::{invalid, number_format::with_unit, selection};
 use crate::discovery::{Bounds, CaseCount, Discovery, FinalBox, Growth, Limit, Node, Search, discover, tree};
 use crate::error::Error;
 use crate::experiment::origin::OriginError;
 use crate::tables::{Axis, Tables};
 use condition::Condition;
-use inputs::{Name, SearchSpace, admitted_values, ends, short_name};
+use inputs::{Name, SearchSpace, admitted_values, limit_ends, short_name};
 use serde::{Serialize, Serializer};
 use serde_json::{Value, json};
 use std::path::Path;
@@ -59,7 +59,8 @@ impl<'a> DiscoveryReport<'a> {
 
     /// Describes the limits of a box.
     pub(crate) fn describe(&self, bounds: &Bounds, name: Name) -> String {
-        let limits = bounds.restricted().into_iter().map(|input| inputs::limit(self.axis(input), &bounds.0[input], name));
+        let limits =
+            bounds.restricted().into_iter().map(|input| inputs::describe_limit(self.axis(input), &bounds.0[input], name));
         limits.collect::<Vec<String>>().join(" and ")
     }
 
@@ -94,7 +95,7 @@ impl<'a> DiscoveryReport<'a> {
     }
 
     fn limit_json(&self, input: usize, limit: &Limit) -> Value {
-        let (axis, [low, high]) = (self.axis(input), ends(limit));
+        let (axis, [low, high]) = (self.axis(input), limit_ends(limit));
         let values = matches!(limit, Limit::Among(_)).then(|| admitted_values(axis, limit));
         json!({ "path": axis.path, "low": low, "high": high, "values": values })
     }
@@ -136,7 +137,7 @@ fn check_alpha(share: f64) -> Result<(), Error> {
 
 /// Returns the named axes that vary, or all that vary if none is named.
 fn varying_axes(tables: &Tables, folder: &Path, named: &[String]) -> Result<Vec<usize>, Error> {
-    let asked = selection::axes(tables, "--inputs", named)?;
+    let asked = selection::find_axes(tables, "--inputs", named)?;
     let all = if asked.is_empty() { (0..tables.axes.len()).collect() } else { asked };
     let varying: Vec<usize> = all.into_iter().filter(|&axis| tables.axes[axis].varies()).collect();
     if varying.is_empty() {
@@ -162,7 +163,7 @@ fn ensure_some_cases(tables: &Tables, condition: &Condition, values: &[Option<f6
     let found = if cases == 0 { format!("none of {} runs", known.len()) } else { format!("all {} runs", known.len()) };
     known.sort_by(f64::total_cmp);
     let unit = tables.metrics[condition.metric].unit;
-    let [low, middle, high] = [0, known.len() / 2, known.len() - 1].map(|at| full(unit, known[at]));
+    let [low, middle, high] = [0, known.len() / 2, known.len() - 1].map(|at| with_unit(unit, known[at]));
     let hint = format!("in these results `{id}` ranges from {low} to {high}, with a median of {middle}");
     Err(invalid("--where", &found, expected, &hint))
 }

@@ -25,7 +25,7 @@ impl Serialize for Sheet {
             "total": self.votes(self.total),
             "banzhaf_method": method(power.banzhaf.method),
             "shapley_method": method(power.shapley.method),
-            "seats": seats(self),
+            "seats": seats_json(self),
             "groups": self.groups.iter().map(|one| group(self, one)).collect::<Value>(),
             "coalitions": counts.map(|counts| counts.coalitions().to_string()),
             "winning": counts.map(|counts| counts.winning.to_string()),
@@ -48,13 +48,14 @@ pub fn power_or_reason<S: Serializer>(found: &Result<Sheet, &str>, serializer: S
     json!({ "power": found.as_ref().ok(), "no_power_because": found.as_ref().err() }).serialize(serializer)
 }
 
-fn seats(sheet: &Sheet) -> Vec<Value> {
+fn seats_json(sheet: &Sheet) -> Vec<Value> {
     let power = &sheet.power;
     // Seats with equally many swings share the texts of theirs, because lowest terms of long numbers take time.
     let mut texts: BTreeMap<&BigUint, [Option<String>; 4]> = BTreeMap::new();
     let mut exact = |seat: usize| {
         let counts = power.banzhaf.counts.as_ref();
-        let of_swings = counts.map(|counts| texts.entry(&counts.swings[seat]).or_insert_with(|| fractions(counts, seat)).clone());
+        let of_swings =
+            counts.map(|counts| texts.entry(&counts.swings[seat]).or_insert_with(|| exact_fractions(counts, seat)).clone());
         let [absolute, normalised, prevent, initiate] = of_swings.unwrap_or_default();
         let shapley = power.shapley.exact.as_ref().map(|exact| exact[seat].to_string());
         let to_text = |few: &Minimal| [&few.deegan_packel, &few.holler, &few.johnston].map(|index| Some(index[seat].to_string()));
@@ -78,7 +79,7 @@ fn seats(sheet: &Sheet) -> Vec<Value> {
 }
 
 /// Returns the exact indices that depend only on a seat's swings.
-fn fractions(counts: &Counts, seat: usize) -> [Option<String>; 4] {
+fn exact_fractions(counts: &Counts, seat: usize) -> [Option<String>; 4] {
     let shares = [Some(counts.absolute(seat)), counts.normalised(seat), counts.prevent(seat), counts.initiate(seat)];
     shares.map(|share| share.map(|share| share.to_string()))
 }
