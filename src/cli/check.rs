@@ -122,9 +122,8 @@ fn render_summary(scenario: &Scenario, report: &CheckReport) -> String {
     text
 }
 
-fn render_inert_parameters(
-    InertParametersReport { name, replicates, moved, dead, refused, failed }: &InertParametersReport,
-) -> String {
+fn render_inert_parameters(report: &InertParametersReport) -> String {
+    let InertParametersReport { name, replicates, moved, dead, refused, failed } = report;
     let section = |heading: &str, label: &str, parameters: &[Parameter]| {
         let line = |Parameter { path, value, tried, failure }: &Parameter| {
             format!("  {path} = {value}   {label}: {}\n", failure.clone().unwrap_or_else(|| tried.join(", ")))

@@ -12,14 +12,8 @@ use folkmoot_base::format;
 use serde::Serialize;
 
 /// The metrics reported for every change. The first is the goal unless another is named: neither passing nor stopping everything reaches it.
-const DEFAULT_METRICS: [&str; 6] = [
-    "decision_quality",
-    THEFT_ID,
-    HARM_ID,
-    "good_blocked_share",
-    "delay_median_censored_days",
-    "governance_hours_per_decision",
-];
+const DEFAULT_METRICS: [&str; 6] =
+    ["decision_quality", THEFT_ID, HARM_ID, "good_blocked_share", "delay_median_censored_days", "governance_hours_per_decision"];
 const THEFT_ID: &str = "drained_share";
 const HARM_ID: &str = "harm_passed_share";
 

@@ -57,11 +57,9 @@ pub fn describe_finding(report: &TornadoReport, outcome: &Outcome) -> String {
     };
     let name = |bar: &&Swing| report.request.assumptions[bar.assumption].path.clone();
     let unit = outcome.metric.unit;
-    let ends: Vec<String> = first
-        .ends
-        .iter()
-        .map(|end| format!("{}{} at {}", signed_value(unit, end.paired.difference), difference_suffix(unit), end.to))
-        .collect();
+    let describe =
+        |end: &SwingEnd| format!("{}{} at {}", signed_value(unit, end.paired.difference), difference_suffix(unit), end.to);
+    let ends: Vec<String> = first.ends.iter().map(describe).collect();
     let then: Vec<String> = rest.iter().take(2).map(name).collect();
     let then = if then.is_empty() { String::new() } else { format!("; then on {}", then.join(" and ")) };
     format!("{id} depends most on {}: {}{then}\n", name(first), ends.join(", "))

@@ -38,9 +38,7 @@ pub fn failure(error: &clap::Error, verb: Option<&str>) -> Failure {
             let hint = "put a value that contains spaces in quotes, as in `--set 'horizon=2 years'`";
             line(&format!("`{argument}`"), "no more arguments", hint)
         }
-        ErrorKind::MissingRequiredArgument => {
-            line("none", &format!("`{argument}`"), &usage_hint(&part(ContextKind::Usage), help))
-        }
+        ErrorKind::MissingRequiredArgument => line("none", &format!("`{argument}`"), &usage_hint(error).unwrap_or(help)),
         ErrorKind::ArgumentConflict => {
             let other = part(ContextKind::PriorArg).unwrap_or_else(|| "another option".to_owned());
             let found = if other == argument { "it twice".to_owned() } else { format!("it together with `{other}`") };
@@ -92,9 +90,9 @@ fn describe_range(range: &str) -> String {
     }
 }
 
-fn usage_hint(usage: &Option<String>, otherwise: String) -> String {
-    let line = usage.as_ref().and_then(|text| text.lines().find_map(|line| line.trim().strip_prefix("Usage: ")));
-    line.map_or(otherwise, |line| format!("write `{line}`"))
+fn usage_hint(error: &clap::Error) -> Option<String> {
+    let usage = context_text(error, ContextKind::Usage)?;
+    usage.lines().find_map(|line| line.trim().strip_prefix("Usage: ")).map(|line| format!("write `{line}`"))
 }
 
 fn context_text(error: &clap::Error, kind: ContextKind) -> Option<String> {

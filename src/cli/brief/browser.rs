@@ -3,6 +3,7 @@
 use crate::cli::signals::STOP;
 use crate::cli::{Failure, terminal::environment_variable};
 use crate::runs::Stopwatch;
+use std::env::consts::OS;
 use std::ffi::OsString;
 use std::io;
 use std::path::{Path, PathBuf};
@@ -67,9 +68,7 @@ impl Browsers {
         let programs = match &chosen {
             Some(program) if program == "none" => Vec::new(),
             Some(program) => vec![program.into()],
-            None => {
-                [BROWSER_NAMES.map(PathBuf::from).to_vec(), install_paths(std::env::consts::OS, environment_variable)].concat()
-            }
+            None => [BROWSER_NAMES.map(PathBuf::from).to_vec(), install_paths(OS, environment_variable)].concat(),
         };
         Ok(Browsers { programs, is_chosen: chosen.is_some(), timeout })
     }

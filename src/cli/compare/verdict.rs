@@ -18,10 +18,8 @@ const MAX_STATED: usize = 4;
 pub fn describe_verdict(report: &CompareReport, pair: &Pair) -> String {
     let [a, b] = report.labels(pair);
     let kind = if report.has_chosen_metrics { "chosen" } else { "headline" };
-    let (main, others): (Vec<&Contrast>, Vec<&Contrast>) = ranked_differences(pair)
-        .into_iter()
-        .filter(|contrast| is_significant(contrast))
-        .partition(|contrast| is_verdict_metric(report, contrast));
+    let significant = ranked_differences(pair).into_iter().filter(|contrast| is_significant(contrast));
+    let (main, others): (Vec<_>, Vec<_>) = significant.partition(|contrast| is_verdict_metric(report, contrast));
     if main.is_empty() {
         let runs = count(report.replicates as usize, "run", "runs");
         let none = format!("No {kind} metric differs significantly between {a} and {b} in {runs}.");

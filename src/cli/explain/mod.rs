@@ -101,10 +101,8 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
 /// Renders every format as a file, and selects the one to print.
 fn render_documents<'a>(args: &Args, scenario: &Scenario, report: &ExplainReport) -> Output<'a> {
     let (values, routes) = (&report.annex.values, mermaid(&report.annex.routes));
-    let (plain, articles) = (
-        text::render_plain(scenario, report) + &defaults::render_summary(values),
-        text::render_markdown(scenario, &report.chapters),
-    );
+    let plain = text::render_plain(scenario, report) + &defaults::render_summary(values);
+    let articles = text::render_markdown(scenario, &report.chapters);
     let note = "The diagram is an aid to reading; only the articles are binding.";
     let constitution = format!("{articles}\n## Annex. The route of a proposal\n\n{note}\n\n```mermaid\n{routes}```\n");
     let nested = articles.replace("\n## ", "\n#### ");

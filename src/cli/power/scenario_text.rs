@@ -49,11 +49,8 @@ pub fn render_report(scenario: &Scenario, report: &PowerReport) -> String {
     text += &format!("Members and weights are taken from the start of replicate 0, seed {}.\n", scenario.seed);
     text += &format!("\nPOWER ACROSS ALL STAGES\n{}", wrapped(COALITION_NOTE, ""));
     for route in &report.whole_way {
-        text += &format!(
-            "\n{}{}",
-            wrapped_after("", &message_line(&route_heading(scenario, route)), "  "),
-            wrapped(&route.in_words, "")
-        );
+        let heading = wrapped_after("", &message_line(&route_heading(scenario, route)), "  ");
+        text += &format!("\n{heading}{}", wrapped(&route.in_words, ""));
         text.extend(route.power.iter().map(|power| power_table(scenario, power, &route.notes)));
         text.extend(route.election.iter().map(|election| election_text(scenario, election)));
     }
@@ -97,11 +94,8 @@ fn election_text(scenario: &Scenario, election: &ElectionPower) -> String {
     let text =
         format!("Power through elections: assume that those elected vote as their voters wish. {worth}{}", election.in_words);
     let notes = ["both sides find candidates", "a tied election goes against the proposal"];
-    format!(
-        "\n{}{}",
-        wrapped(&text, ""),
-        election.power.as_ref().map_or_else(String::new, |power| power_table(scenario, power, &notes))
-    )
+    let table = election.power.as_ref().map_or_else(String::new, |power| power_table(scenario, power, &notes));
+    format!("\n{}{table}", wrapped(&text, ""))
 }
 
 /// Group by group, each followed by its strongest members.
@@ -132,11 +126,8 @@ fn power_table(scenario: &Scenario, power: &GamePower, notes: &[&str]) -> String
         Method::Sampled { draws } => format!("{draws} coalitions and orders drawn, ± covers the 95 % interval"),
     };
     let notes: String = notes.iter().map(|note| format!("; {note}")).collect();
-    format!(
-        "\n{}{}",
-        aligned_table(rows),
-        wrapped(&format!("power to act {}; {method}{notes}", format_estimate(Some(power.act))), "")
-    )
+    let footer = format!("power to act {}; {method}{notes}", format_estimate(Some(power.act)));
+    format!("\n{}{}", aligned_table(rows), wrapped(&footer, ""))
 }
 
 /// What is sampled has the digits that its interval leaves, and the longer side of that, rounded up.

@@ -26,13 +26,8 @@ pub fn label(scenario: &Scenario, name: &str) -> String {
 /// Renders one body; `notes` say what its indices leave out.
 pub fn render_sheet(sheet: &Sheet, notes: &[&str], label: Label) -> String {
     let notes: String = notes.iter().map(|note| format!("; {note}")).collect();
-    format!(
-        "{}{notes}\n\n{}{}\n{}",
-        sheet.rule(),
-        seat_table(sheet, label),
-        group_table(sheet, label),
-        body_figures(sheet, label)
-    )
+    let tables = seat_table(sheet, label) + &group_table(sheet, label);
+    format!("{}{notes}\n\n{tables}\n{}", sheet.rule(), body_figures(sheet, label))
 }
 
 fn seat_table(sheet: &Sheet, label: Label) -> String {

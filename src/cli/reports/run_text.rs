@@ -43,9 +43,8 @@ pub fn render(report: &RunReport, scenario: &Scenario, again: &str, all: bool) -
     text += &caveats(&finished.findings, scenario);
     let first = |metric: &Column| metric.is_headline && (attacked || metric.topic != Topic::Theft);
     let shown = plain.clone().filter(|finding| all || first(&finding.metric));
-    text += &group_by_question(
-        shown.clone().map(|finding| (finding.metric.topic, row(finding, finished, &scenario.currency))).collect(),
-    );
+    let rows = shown.clone().map(|finding| (finding.metric.topic, row(finding, finished, &scenario.currency)));
+    text += &group_by_question(rows.collect());
     text += &stage_table::render(scenario, report);
     text += "\n";
     if !all {
@@ -63,10 +62,8 @@ fn caveats(findings: &[Finding], scenario: &Scenario) -> String {
         format!("{share} of all proposals were never decided. This can make waits, error rates and turnout look better.")
     });
     let unfunded = metric_mean(findings, "unfunded_share").filter(|share| *share >= NOTABLE_SHARE).map(|share| {
-        format!(
-            "{} of accepted proposals, good or harmful, were not carried out for lack of money.",
-            with_unit(Unit::Share, share)
-        )
+        let share = with_unit(Unit::Share, share);
+        format!("{share} of accepted proposals, good or harmful, were not carried out for lack of money.")
     });
     let locked = metric_mean(findings, "ended_locked").filter(|share| *share > 0.0).map(|share| {
         format!(

@@ -87,11 +87,9 @@ fn look_up(name: &str) -> Vec<&'static Term> {
         return vec![term];
     }
     let found = terms_ending_in(name);
+    let is_used = |term: &&Term| key_examples::for_term(term).iter().any(|used| used.scenario == name);
     match key_examples::source_presets().find(|preset| preset.name == name).and_then(|preset| preset.tag("key")) {
-        Some(key) if found.is_empty() => terms_ending_in(key)
-            .into_iter()
-            .filter(|term| key_examples::for_term(term).iter().any(|used| used.scenario == name))
-            .collect(),
+        Some(key) if found.is_empty() => terms_ending_in(key).into_iter().filter(is_used).collect(),
         _ => found,
     }
 }

@@ -61,13 +61,10 @@ pub fn run_rule_changes(args: &Args) -> Result<ExitCode, Failure> {
     run_options::install_handlers();
     let found = with_variant_bar(|seen| reforms(&request, &run_options::STOP, seen))?.ok_or_else(run_options::nothing_written)?;
     let report = RuleChangeReport::new(&request, found);
-    Output::new(
-        args.json,
-        || rule_changes_text::render(&request, &report, &reproducing_command(args, &scenario, replicates)),
-        || &report,
-    )
-    .file(SENSITIVITY, estimates::reforms(&report.found, &metrics))
-    .deliver(&out, &out.join(SENSITIVITY))?;
+    let command = reproducing_command(args, &scenario, replicates);
+    Output::new(args.json, || rule_changes_text::render(&request, &report, &command), || &report)
+        .file(SENSITIVITY, estimates::reforms(&report.found, &metrics))
+        .deliver(&out, &out.join(SENSITIVITY))?;
     Ok(ExitCode::from(if report.found.runs_failed > 0 { 3 } else { 0 }))
 }
 

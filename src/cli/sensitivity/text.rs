@@ -97,9 +97,8 @@ fn outcome_table(answer: &Sensitivity, finding: &Dependence) -> String {
 /// States the share of the variance that is simulation noise.
 fn noise_note(finding: &Dependence) -> String {
     let share = |measure| {
-        finding
-            .of(None, measure)
-            .map(|estimate| value(Unit::Share, estimate.value) + " %" + &interval_text(Unit::Share, estimate))
+        let estimate = finding.of(None, measure)?;
+        Some(value(Unit::Share, estimate.value) + " %" + &interval_text(Unit::Share, estimate))
     };
     let (Some(runs), Some(means)) = (share(Measure::DiceShare), share(Measure::NoiseShare)) else {
         return "Simulation noise cannot be estimated from one run per point; try `--replicates 10`.\n".to_owned();

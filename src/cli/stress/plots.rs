@@ -27,10 +27,8 @@ impl<'a> Renderer<'a> {
         let currency = crate::cli::number_format::prefixed(", ", &self.scenario.currency);
         let across = (format!("what the adversary lays out{currency}"), "");
         let note = "by the most harmful plan found for each budget, whether it pays or not".to_owned();
-        self.build_plot(
-            title,
-            vec![Plane { heading: self.damage_heading(), note, across, tracks: remedy_tracks(remedies, curve) }],
-        )
+        let tracks = remedy_tracks(remedies, curve);
+        self.build_plot(title, vec![Plane { heading: self.damage_heading(), note, across, tracks }])
     }
 
     pub(super) fn errors_plot(&self, remedies: &Remedies) -> Picture<'a> {

@@ -16,11 +16,8 @@ pub fn render(report: &SummaryReport) -> String {
         if report.settings.along.is_empty() { report.answers.iter().map(one).collect() } else { confounding_note(report) };
     text += &format!("\n{}\n", describe_runs(report));
     for answer in &report.answers {
-        text += &format!(
-            "\n{}\n{}",
-            metric_heading(&report.tables.metrics[answer.metric]),
-            aligned_table(setting_rows(report, answer))
-        );
+        let heading = metric_heading(&report.tables.metrics[answer.metric]);
+        text += &format!("\n{heading}\n{}", aligned_table(setting_rows(report, answer)));
     }
     let n = report.settings.len();
     text + &prefixed("\n", &more_line(n, n_listed(n), "more settings in settings.csv"))

@@ -58,13 +58,9 @@ impl Condition {
         let (id, word) = (text[..at].trim(), text[at + sign.len()..].trim());
         let Some(metric) = metrics.iter().position(|(known, _)| *known == id) else {
             let known: Vec<&str> = metrics.iter().map(|(id, _)| *id).collect();
-            let hint = suggest_similar(
-                id,
-                &known,
-                "start with a metric id; `folkmoot metrics` and the folder's `columns.csv` list them",
-            );
+            let fallback = "start with a metric id; `folkmoot metrics` and the folder's `columns.csv` list them";
             let message = format!("there is no metric `{id}`");
-            return Err(wrong(word_span(text, id, 0), &message, &hint));
+            return Err(wrong(word_span(text, id, 0), &message, &suggest_similar(id, &known, fallback)));
         };
         let unit = metrics[metric].1;
         let wrong_value = |message: String, hint: &str| wrong(word_span(text, word, at + sign.len()), &message, hint);

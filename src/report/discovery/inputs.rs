@@ -108,13 +108,11 @@ pub fn describe_limit(axis: &Axis, limit: &Limit, name: Name) -> String {
             _ => format!("{name} from {first} to {last}"),
         };
     }
-    match (low, high) {
-        (Some(low), None) => format!("{name} above {}", format_axis_value(axis, low)),
-        (None, Some(high)) => format!("{name} below {}", format_axis_value(axis, high)),
-        (Some(low), Some(high)) => {
-            format!("{name} between {} and {}", format_axis_value(axis, low), format_axis_value(axis, high))
-        }
-        (None, None) => format!("any {name}"),
+    match [low, high].map(|end| end.map(|end| format_axis_value(axis, end))) {
+        [Some(low), None] => format!("{name} above {low}"),
+        [None, Some(high)] => format!("{name} below {high}"),
+        [Some(low), Some(high)] => format!("{name} between {low} and {high}"),
+        [None, None] => format!("any {name}"),
     }
 }
 
