@@ -4,6 +4,7 @@
 //! submodules handle syntax and errors.
 
 mod archetype;
+mod archetype_traits;
 mod diagnostics;
 mod estimates;
 mod file;
