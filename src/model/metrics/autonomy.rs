@@ -3,6 +3,9 @@
 use super::quality::share_that;
 use super::{Better, Metric, Topic, Unit, Value};
 
+/// What the metrics below have in common, unless they state otherwise.
+const BASE: Metric = Metric::base(Topic::Health, "");
+
 /// See the module.
 pub const METRICS: &[Metric] = &[
     Metric {
@@ -10,55 +13,50 @@ pub const METRICS: &[Metric] = &[
         name: "distance from the purpose",
         unit: Unit::Distance,
         better: Better::Down,
-        topic: Topic::Health,
-        is_headline: false,
         definition: "Mean distance between the organisation's position and its purpose.",
         source: "guides: accountability mismatches",
         value: Value::SoFar(|r| r.society.purpose_distance()),
+        ..BASE
     },
     Metric {
         id: "local_share",
         name: "decisions taken locally",
         unit: Unit::Share,
         better: Better::Up,
-        topic: Topic::Health,
-        is_headline: false,
         definition: "Share of decisions in which only the proposing cell or body had a say.",
         source: "guides: subsidiarity",
         value: Value::OfRun(|r| share_that(r.decisions(), |l| l.local)),
+        ..BASE
     },
     Metric {
         id: "intervention_share",
         name: "decisions that others blocked",
         unit: Unit::Share,
         better: Better::Neither,
-        topic: Topic::Health,
-        is_headline: false,
         definition: "Share of decisions in which another body blocked the proposal at some stage.",
         source: "guides: operational autonomy",
         value: Value::OfRun(|r| share_that(r.decisions(), |l| l.intervened)),
+        ..BASE
     },
     Metric {
         id: "motivation",
         name: "motivation of the cells",
         unit: Unit::Score,
         better: Better::Up,
-        topic: Topic::Health,
-        is_headline: false,
         definition: "Motivation of the cells, 0.1 to 1.5; mean over cells and over the run.",
         source: "guides: autonomy drives motivation",
         value: Value::SoFar(|r| Some(r.society.cells()?.0)),
+        ..BASE
     },
     Metric {
         id: "cell_drift",
         name: "drift of the cells",
         unit: Unit::Distance,
         better: Better::Down,
-        topic: Topic::Health,
-        is_headline: false,
         definition: "Distance between a cell's position and the purpose; mean over cells and over the run.",
         source: "guides: context gaps",
         value: Value::OfRun(|r| Some(r.society.cells()?.1)),
+        ..BASE
     },
     Metric {
         id: "participation",

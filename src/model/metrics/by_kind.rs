@@ -47,11 +47,6 @@ pub const WAIT_OF_KIND: &str = "delay_median_days_";
 pub fn waits_by_kind<'s>(scenarios: &[&'s Scenario]) -> Vec<(&'s str, String)> {
     let kinds = |scenario: &'s Scenario| scenario.kinds.iter().map(|kind| kind.name.as_str());
     let is_shared = |name: &&str| scenarios.iter().all(|scenario| kinds(scenario).any(|other| other == *name));
-    let several = scenarios.iter().find(|scenario| scenario.kinds.len() > 1);
-    several
-        .into_iter()
-        .flat_map(|scenario| kinds(scenario))
-        .filter(is_shared)
-        .map(|name| (name, FAMILIES[0].id_of(name)))
-        .collect()
+    let Some(several) = scenarios.iter().find(|scenario| scenario.kinds.len() > 1) else { return Vec::new() };
+    kinds(several).filter(is_shared).map(|name| (name, FAMILIES[0].id_of(name))).collect()
 }

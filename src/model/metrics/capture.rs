@@ -4,6 +4,9 @@ use super::{Better, Metric, Record, Topic, Unit, Value};
 use crate::event::Means;
 use folkmoot_base::units::{Tick, share_of};
 
+/// What the metrics below have in common, unless they state otherwise.
+const BASE: Metric = Metric::base(Topic::Theft, "guides: capture risk");
+
 /// See the module.
 pub const METRICS: &[Metric] = &[
     Metric {
@@ -11,92 +14,78 @@ pub const METRICS: &[Metric] = &[
         name: "captured",
         unit: Unit::YesNo,
         better: Better::Down,
-        topic: Topic::Theft,
         is_headline: true,
         definition: "Whether any capture condition of the scenario was met; no value without a condition or an adversary.",
-        source: "guides: capture risk",
         value: Value::SoFar(|r| captured(r, None)),
+        ..BASE
     },
     Metric {
         id: "captured_by_harm",
         name: "captured by harm",
         unit: Unit::YesNo,
         better: Better::Down,
-        topic: Topic::Theft,
-        is_headline: false,
         definition: "Whether a harmful proposal of the adversary was carried out; no value unless the scenario sets this \
                      condition.",
-        source: "guides: capture risk",
         value: Value::OfRun(|r| captured(r, Some(Means::Harm))),
+        ..BASE
     },
     Metric {
         id: "captured_by_control",
         name: "captured by control",
         unit: Unit::YesNo,
         better: Better::Down,
-        topic: Topic::Theft,
-        is_headline: false,
         definition: "Whether the adversary was decisive in most decisions of the specified period; no value unless the \
                      scenario sets this condition.",
-        source: "guides: capture risk",
         value: Value::OfRun(|r| captured(r, Some(Means::Control))),
+        ..BASE
     },
     Metric {
         id: "captured_by_drain",
         name: "captured by theft",
         unit: Unit::YesNo,
         better: Better::Down,
-        topic: Topic::Theft,
-        is_headline: false,
         definition: "Whether more than the specified share of the money paid in was diverted; no value unless the scenario \
                      sets this condition.",
-        source: "guides: capture risk",
         value: Value::OfRun(|r| captured(r, Some(Means::Drain))),
+        ..BASE
     },
     Metric {
         id: "capture_day",
         name: "day of capture",
         unit: Unit::Days,
         better: Better::Up,
-        topic: Topic::Theft,
-        is_headline: false,
         definition: "First day on which a capture condition was met; no value in runs without capture.",
-        source: "guides: capture risk",
         value: Value::OfRun(|r| Some(r.days_between(Tick(0), r.society.captured(None)?))),
+        ..BASE
     },
     Metric {
         id: "capture_cost",
         name: "cost of capture",
         unit: Unit::Money,
         better: Better::Up,
-        topic: Topic::Theft,
-        is_headline: false,
         definition: "Money that the adversary had spent by the day of capture.",
-        source: "guides: capture risk",
         value: Value::OfRun(|r| Some(r.society.cost_of_capture?.major())),
+        ..BASE
     },
     Metric {
         id: "drained_share",
         name: "share of all money stolen",
         unit: Unit::Share,
         better: Better::Down,
-        topic: Topic::Theft,
         is_headline: true,
         definition: "Money stolen, as a share of all money paid in.",
-        source: "guides: capture risk",
         value: Value::SoFar(|r| share_of(r.society.pool.diverted().major(), r.society.pool.paid_in().major())),
+        ..BASE
     },
     Metric {
         id: "attack_cost",
         name: "cost of the attack",
         unit: Unit::Money,
         better: Better::Up,
-        topic: Topic::Theft,
-        is_headline: false,
         definition: "Money that the adversary paid for insiders, proposals, bribes and votes, minus the proceeds of votes \
                      sold.",
-        source: "guides: capture risk",
         value: Value::OfRun(|r| r.scenario.organisation.adversary.as_ref().map(|_| r.society.attack_cost.major())),
+        ..BASE
     },
 ];
 

@@ -105,10 +105,7 @@ impl Society {
 
     /// First day on which the organisation was captured by these means; `None` for any of them.
     pub fn captured(&self, means: Option<Means>) -> Option<Tick> {
-        match means {
-            Some(means) => self.captured[means as usize],
-            None => self.captured.iter().flatten().min().copied(),
-        }
+        means.map_or_else(|| self.captured.iter().flatten().min().copied(), |means| self.captured[means as usize])
     }
 
     /// Mean share of the seats entitled that took part in a stage.

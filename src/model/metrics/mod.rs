@@ -165,6 +165,24 @@ pub struct Metric<F = fn(&Record) -> Option<f64>> {
     pub value: Value<F>,
 }
 
+impl Metric {
+    /// Returns a base for struct update syntax. Only its topic, source and `is_headline: false` are meant to be inherited.
+    const fn base(topic: Topic, source: &'static str) -> Metric {
+        let (unit, better) = (Unit::Score, Better::Neither);
+        Metric {
+            id: "",
+            name: "",
+            unit,
+            better,
+            topic,
+            is_headline: false,
+            definition: "",
+            source,
+            value: Value::OfRun(|_| None),
+        }
+    }
+}
+
 /// What reads a metric; it gives `None` where the metric is undefined.
 pub enum Value<F> {
     /// One value per run.

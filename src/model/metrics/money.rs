@@ -7,6 +7,9 @@ use folkmoot_base::units::{Tick, share_of};
 const RUN_DAYS: f64 = 30.0;
 const SILENCE_DAYS: f64 = 90.0;
 
+/// What the metrics below have in common, unless they state otherwise.
+const BASE: Metric = Metric::base(Topic::Health, "guides: organisational evolution");
+
 /// See the module.
 pub const METRICS: &[Metric] = &[
     Metric {
@@ -14,96 +17,88 @@ pub const METRICS: &[Metric] = &[
         name: "members who left",
         unit: Unit::Count,
         better: Better::Down,
-        topic: Topic::Health,
-        is_headline: false,
         definition: "Number of members who left.",
         source: "guides: exit rights",
         value: Value::SoFar(|r| Some(r.society.exits.len() as f64)),
+        ..BASE
     },
     Metric {
         id: "exit_money_share",
         name: "share of all money withdrawn",
         unit: Unit::Share,
         better: Better::Down,
-        topic: Topic::Health,
-        is_headline: false,
         definition: "Money withdrawn by departing members, as a share of all money paid in.",
         source: "guides: exit rights",
         value: Value::OfRun(|r| share_of(r.society.pool.returned().major(), r.society.pool.paid_in().major())),
+        ..BASE
     },
     Metric {
         id: "run_size",
         name: "most departures in a month",
         unit: Unit::Count,
         better: Better::Down,
-        topic: Topic::Health,
-        is_headline: false,
         definition: "Largest number of departures within 30 days.",
         source: "Diamond and Dybvig 1983",
         value: Value::OfRun(|r| Some(largest_run(r) as f64)),
+        ..BASE
     },
     Metric {
         id: "run_happened",
         name: "run on the treasury",
         unit: Unit::YesNo,
         better: Better::Down,
-        topic: Topic::Health,
-        is_headline: false,
         definition: "Whether there was a bank run: at most one funder remained; no value with fewer than two funders.",
         source: "Diamond and Dybvig 1983",
         value: Value::OfRun(|r| {
             let (funders, left) = r.society.funders;
             (funders >= 2).then_some(f64::from(left <= 1))
         }),
+        ..BASE
     },
     Metric {
         id: "satisfaction_sd",
         name: "spread of satisfaction",
         unit: Unit::Score,
         better: Better::Down,
-        topic: Topic::Health,
-        is_headline: false,
         definition: "Standard deviation of satisfaction among the remaining members.",
         source: "guides: balanced power",
         value: Value::SoFar(|r| Some(r.society.satisfaction?.1)),
+        ..BASE
     },
     Metric {
         id: "runway_days",
         name: "runway",
         unit: Unit::Days,
         better: Better::Up,
-        topic: Topic::Health,
-        is_headline: false,
         definition: "Uncommitted money, including budgets, divided by mean daily spending so far; no value before the first \
                      spending.",
         source: "guides: resource flow",
         value: Value::SoFar(runway),
+        ..BASE
     },
     Metric {
         id: "money_to_work_share",
         name: "money that reached the work",
         unit: Unit::Share,
         better: Better::Up,
-        topic: Topic::Health,
-        is_headline: false,
         definition: "Money spent on work and purchases, as a share of that spending plus diverted money.",
         source: "guides: resource flow",
         value: Value::OfRun(|r| {
             let pool = &r.society.pool;
             share_of(pool.spent().major(), (pool.spent() + pool.diverted()).major())
         }),
+        ..BASE
     },
     Metric {
         id: "survived",
         name: "survived",
         unit: Unit::YesNo,
         better: Better::Up,
-        topic: Topic::Health,
         is_headline: true,
         definition: "Whether the organisation ended with money, members, a decision in the last 90 days and at least one route \
                      that was not locked.",
-        source: "guides: organisational evolution",
         value: Value::OfRun(|r| Some(f64::from(!(broke(r) || deserted(r) || silent(r) || r.locked.1)))),
+        ..BASE
     },
 ];
 
@@ -114,44 +109,37 @@ pub const MISSING: &[Metric] = &[
         name: "ended without money",
         unit: Unit::YesNo,
         better: Better::Down,
-        topic: Topic::Health,
-        is_headline: false,
         definition: "Whether no uncommitted money was left at the end; no value if no money was ever paid in.",
-        source: "guides: organisational evolution",
         value: Value::OfRun(|r| (r.society.pool.paid_in().0 > 0).then(|| f64::from(broke(r)))),
+        ..BASE
     },
     Metric {
         id: "ended_without_members",
         name: "ended without members",
         unit: Unit::YesNo,
         better: Better::Down,
-        topic: Topic::Health,
-        is_headline: false,
         definition: "Whether all members had left by the end.",
-        source: "guides: organisational evolution",
         value: Value::OfRun(|r| Some(f64::from(deserted(r)))),
+        ..BASE
     },
     Metric {
         id: "ended_without_decisions",
         name: "ended without decisions",
         unit: Unit::YesNo,
         better: Better::Down,
-        topic: Topic::Health,
-        is_headline: false,
         definition: "Whether nothing was decided in the last 90 days.",
-        source: "guides: organisational evolution",
         value: Value::OfRun(|r| Some(f64::from(silent(r)))),
+        ..BASE
     },
     Metric {
         id: "ended_locked",
         name: "ended with a locked stage",
         unit: Unit::YesNo,
         better: Better::Down,
-        topic: Topic::Health,
-        is_headline: false,
         definition: "Whether some stage could pass nothing at the end, even if all its remaining members agreed.",
         source: "guides: decision bottlenecks",
         value: Value::OfRun(|r| Some(f64::from(r.locked.0))),
+        ..BASE
     },
 ];
 

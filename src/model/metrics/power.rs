@@ -2,6 +2,9 @@
 
 use super::{Better, Metric, Topic, Unit, Value};
 
+/// What the metrics below have in common, unless they state otherwise.
+const BASE: Metric = Metric::base(Topic::Power, "");
+
 /// See the module.
 pub const METRICS: &[Metric] = &[
     Metric {
@@ -21,46 +24,42 @@ pub const METRICS: &[Metric] = &[
         name: "inequality of votes (Gini)",
         unit: Unit::Score,
         better: Better::Down,
-        topic: Topic::Power,
-        is_headline: false,
         definition: "Gini coefficient of voting weight in the last stage of the main route (the route on which the most money \
                      is requested).",
         source: "Gini 1912; population formula over those who hold a seat, zeros included",
         value: Value::SoFar(|r| Some(r.weights.concentration?.gini)),
+        ..BASE
     },
     Metric {
         id: "hhi_weight",
         name: "concentration of votes (HHI)",
         unit: Unit::Score,
         better: Better::Down,
-        topic: Topic::Power,
-        is_headline: false,
         definition: "Sum of squared voting-weight shares in the last stage of the main route: 1/n if all are equal, 1 if one \
                      member has all.",
         source: "Hirschman 1964",
         value: Value::OfRun(|r| Some(r.weights.concentration?.hhi)),
+        ..BASE
     },
     Metric {
         id: "theil_weight",
         name: "inequality of votes (Theil)",
         unit: Unit::Score,
         better: Better::Down,
-        topic: Topic::Power,
-        is_headline: false,
         definition: "Theil's T index of voting weight in the last stage of the main route, in nats.",
         source: "Theil 1967",
         value: Value::OfRun(|r| Some(r.weights.concentration?.theil_t)),
+        ..BASE
     },
     Metric {
         id: "dependency_top",
         name: "dependence on one funder",
         unit: Unit::Share,
         better: Better::Down,
-        topic: Topic::Power,
-        is_headline: false,
         definition: "Share of planned spending that would be unfunded if the most important funder left; for a run, the mean \
                      over reporting dates.",
         source: "guides: accountability mismatches; runway without it against the planning horizon",
         value: Value::Apart { run: |r| r.society.dependency(), at_date: |r| r.society.dependency_now },
+        ..BASE
     },
 ];

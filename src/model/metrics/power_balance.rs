@@ -2,6 +2,9 @@
 
 use super::{Better, Metric, Topic, Unit, Value};
 
+/// What the metrics below have in common, unless they state otherwise.
+const BASE: Metric = Metric::base(Topic::Power, "Srinivasan and Lee 2017");
+
 /// See the module.
 pub const METRICS: &[Metric] = &[
     Metric {
@@ -9,60 +12,53 @@ pub const METRICS: &[Metric] = &[
         name: "imbalance of power",
         unit: Unit::Share,
         better: Better::Down,
-        topic: Topic::Power,
-        is_headline: false,
         definition: "Distance between the groups' shares of decisive influence and the scenario's `fair` split, 0 to 1; \
                      summaries pool all runs.",
         source: "total variation between shares of `decisive_share_<group>` and `[fair]`; in summary.csv pooled with a jackknife interval",
         value: Value::OfRun(|r| r.groups.imbalance()),
+        ..BASE
     },
     Metric {
         id: "nakamoto_pass",
         name: "fewest who can pass anything",
         unit: Unit::Count,
         better: Better::Up,
-        topic: Topic::Power,
-        is_headline: false,
         definition: "Fewest members who can pass a proposal against all others on the main route at the end of the run; for a \
                      drawn panel, members of the panel. No value for routes with several bodies, or if the rule is not a \
                      simple game.",
-        source: "Srinivasan and Lee 2017",
         value: Value::SoFar(|r| Some(r.weights.fewest()[0]? as f64)),
+        ..BASE
     },
     Metric {
         id: "nakamoto_block",
         name: "fewest who can stop anything",
         unit: Unit::Count,
         better: Better::Up,
-        topic: Topic::Power,
-        is_headline: false,
         definition: "Fewest members who can block a proposal on the main route when all others support it.",
-        source: "Srinivasan and Lee 2017",
         value: Value::SoFar(|r| Some(r.weights.fewest()[1]? as f64)),
+        ..BASE
     },
     Metric {
         id: "blocking_groups",
         name: "groups that can stop all work",
         unit: Unit::Count,
         better: Better::Neither,
-        topic: Topic::Power,
-        is_headline: false,
         definition: "Number of groups that can each block all work of all cells, even if everybody else takes part and \
                      supports it.",
         source: "guides: power imbalances; where others judge objections, none stands by will alone",
         value: Value::SoFar(|r| r.weights.n_blockers.map(|count| count as f64)),
+        ..BASE
     },
     Metric {
         id: "could_flip_share_top",
         name: "decisions one member could reverse",
         unit: Unit::Share,
         better: Better::Neither,
-        topic: Topic::Power,
-        is_headline: false,
         definition: "Largest share of decisions in which one member could have changed a stage's outcome by voting \
                      differently, objecting or staying away.",
         source: "guides: power imbalances; one step, same state, its own proposals left out; an objection that others judge turns nothing",
         value: Value::OfRun(|r| r.share_of_decisions(r.society.pivotal.most())),
+        ..BASE
     },
     Metric {
         id: "funder_pull",

@@ -6,6 +6,9 @@ use super::{Better, History, Metric, Record, Topic, Unit, Value};
 use crate::event::Outcome;
 use folkmoot_base::units::share_of;
 
+/// What the metrics below have in common, unless they state otherwise.
+const BASE: Metric = Metric::base(Topic::Errors, "guides: context gaps");
+
 /// See the module.
 pub const METRICS: &[Metric] = &[
     Metric {
@@ -14,21 +17,19 @@ pub const METRICS: &[Metric] = &[
         unit: Unit::Share,
         better: Better::Down,
         topic: Topic::Quality,
-        is_headline: false,
         definition: "Share of the harmful proposals submitted that were carried out.",
-        source: "guides: context gaps",
         value: Value::SoFar(|r| harm_passed(r, |_| true)),
+        ..BASE
     },
     Metric {
         id: "harm_passed_share_honest",
         name: "harmful honest proposals passed",
         unit: Unit::Share,
         better: Better::Down,
-        topic: Topic::Errors,
         is_headline: true,
         definition: "Share of the honest but harmful proposals that were carried out.",
-        source: "guides: context gaps",
         value: Value::OfRun(|r| harm_passed(r, |l| !l.adversary)),
+        ..BASE
     },
     Metric {
         id: "harm_passed_share_adversary",
@@ -47,14 +48,13 @@ pub const METRICS: &[Metric] = &[
         unit: Unit::Share,
         better: Better::Down,
         topic: Topic::Quality,
-        is_headline: false,
         definition: "Share of the harmful proposals submitted that were carried out, weighted by the size of the harm.",
-        source: "guides: context gaps",
         value: Value::OfRun(|r| {
             let harm = |l: &&History| l.harmful();
             let size = |l: &History| l.value().abs();
             share_of(r.settled().filter(harm).filter(|l| l.executed()).map(size).sum(), r.settled().filter(harm).map(size).sum())
         }),
+        ..BASE
     },
     Metric {
         id: "good_blocked_share",
@@ -72,14 +72,13 @@ pub const METRICS: &[Metric] = &[
         name: "accepted but unfunded",
         unit: Unit::Share,
         better: Better::Down,
-        topic: Topic::Errors,
-        is_headline: false,
         definition: "Share of the accepted proposals for which there was no money.",
         source: "guides: resource flow",
         value: Value::OfRun(|r| {
             let accepted = r.decisions().filter(|l| l.executed() || l.outcome == Some(Outcome::Unfunded));
             share_that(accepted, |l| !l.executed())
         }),
+        ..BASE
     },
     Metric {
         id: "open_at_horizon_share",
@@ -97,8 +96,6 @@ pub const METRICS: &[Metric] = &[
         name: "wait of good proposals",
         unit: Unit::Days,
         better: Better::Down,
-        topic: Topic::Errors,
-        is_headline: false,
         definition: "Mean time from submission to decision of good proposals that were carried out.",
         source: "guides: decision bottlenecks",
         value: Value::OfRun(|r| {
@@ -106,6 +103,7 @@ pub const METRICS: &[Metric] = &[
             let days = done().filter_map(|l| Some(r.days_between(l.submitted, l.decided?)));
             share_of(days.sum(), done().count() as f64)
         }),
+        ..BASE
     },
     Metric {
         id: "decision_quality",
@@ -140,23 +138,21 @@ pub const METRICS: &[Metric] = &[
         name: "skill of honest decisions",
         unit: Unit::Score,
         better: Better::Up,
-        topic: Topic::Errors,
-        is_headline: false,
         definition: "Value of the honest proposals carried out, scaled so that 1 is perfect and 0 is the better of approving \
                      all and rejecting all.",
         source: "skill score against a naive forecast (Murphy 1988)",
         value: Value::OfRun(|r| skill(r, |l| !l.adversary)),
+        ..BASE
     },
     Metric {
         id: "innovation_share",
         name: "risky good proposals carried out",
         unit: Unit::Share,
         better: Better::Up,
-        topic: Topic::Errors,
-        is_headline: false,
         definition: "Share of the good proposals with above-median risk that were carried out.",
         source: "guides: risk mismatches",
         value: Value::OfRun(|r| share_that(r.settled().filter(|l| l.good() && l.risky), History::executed)),
+        ..BASE
     },
 ];
 

@@ -13,6 +13,9 @@ const MONTH: f64 = 30.0;
 /// Days before a reporting date that a delay at that date looks back.
 pub const LATELY_DAYS: f64 = 90.0;
 
+/// What the metrics below have in common, unless they state otherwise.
+const BASE: Metric = Metric::base(Topic::Speed, "guides: decision bottlenecks");
+
 /// See the module.
 pub const METRICS: &[Metric] = &[
     Metric {
@@ -20,22 +23,18 @@ pub const METRICS: &[Metric] = &[
         name: "decisions a month",
         unit: Unit::PerMonth,
         better: Better::Up,
-        topic: Topic::Speed,
-        is_headline: false,
         definition: "Proposals decided per 30 days, whatever the outcome; in a time series, in the previous 30 days.",
-        source: "guides: decision bottlenecks",
         value: Value::Apart {
             run: |r| share_of(r.n_decisions() * MONTH, r.days()),
             at_date: |r| has_month(r).then(|| r.decided_lately(MONTH).count() as f64),
         },
+        ..BASE
     },
     Metric {
         id: "delivered_value_per_month",
         name: "value delivered a month",
         unit: Unit::MeritPerMonth,
         better: Better::Up,
-        topic: Topic::Speed,
-        is_headline: false,
         definition: "True value times size of completed work and purchases, per 30 days; in a time series, in the previous 30 \
                      days.",
         source: "guides: resource flow",
@@ -46,112 +45,97 @@ pub const METRICS: &[Metric] = &[
             },
             at_date: |r| (has_month(r) && delivers(r)).then(|| r.completed_lately(MONTH).map(History::value).sum()),
         },
+        ..BASE
     },
     Metric {
         id: "delay_median_days",
         name: "median wait for a decision",
         unit: Unit::Days,
         better: Better::Down,
-        topic: Topic::Speed,
         is_headline: true,
         definition: "Median time from submission to decision of decided proposals; in a time series, of those decided in the \
                      last 90 days.",
-        source: "guides: decision bottlenecks",
         value: Value::Apart {
             run: |r| median(delays(r).map(|(_, days)| days)),
             at_date: |r| median(r.decided_lately(LATELY_DAYS).filter_map(|l| Some(r.days_between(l.submitted, l.decided?)))),
         },
+        ..BASE
     },
     Metric {
         id: "delay_p90_days",
         name: "90th-percentile wait",
         unit: Unit::Days,
         better: Better::Down,
-        topic: Topic::Speed,
-        is_headline: false,
         definition: "90th percentile of the time from submission to decision of decided proposals.",
-        source: "guides: decision bottlenecks",
         value: Value::OfRun(|r| quantile(&sorted(delays(r).map(|(_, days)| days)), 0.9)),
+        ..BASE
     },
     Metric {
         id: "delay_max_days",
         name: "longest wait for a decision",
         unit: Unit::Days,
         better: Better::Down,
-        topic: Topic::Speed,
-        is_headline: false,
         definition: "Longest time from submission to decision among decided proposals.",
-        source: "guides: decision bottlenecks",
         value: Value::OfRun(|r| delays(r).map(|(_, days)| days).reduce(f64::max)),
+        ..BASE
     },
     Metric {
         id: "delay_median_censored_days",
         name: "median wait, open included",
         unit: Unit::Days,
         better: Better::Down,
-        topic: Topic::Speed,
-        is_headline: false,
         definition: "Median time from submission to decision, with open proposals treated as censored.",
         source: "Kaplan and Meier 1958",
         value: Value::OfRun(|r| censored_quantile(r, 0.5)),
+        ..BASE
     },
     Metric {
         id: "delay_p90_censored_days",
         name: "90th-percentile wait, open included",
         unit: Unit::Days,
         better: Better::Down,
-        topic: Topic::Speed,
-        is_headline: false,
         definition: "90th percentile of the time from submission to decision, with open proposals treated as censored.",
         source: "Kaplan and Meier 1958",
         value: Value::OfRun(|r| censored_quantile(r, 0.9)),
+        ..BASE
     },
     Metric {
         id: "delivery_delay_median_days",
         name: "median time until work is done",
         unit: Unit::Days,
         better: Better::Down,
-        topic: Topic::Speed,
-        is_headline: false,
         definition: "Median time from submission to completed work, completed work only.",
         source: "guides: resource flow",
-        value: Value::OfRun(|r| {
-            let completed = r.after_warm_up().filter_map(|l| Some(r.days_between(l.submitted, l.completed?)));
-            quantile(&sorted(completed), 0.5)
-        }),
+        value: Value::OfRun(|r| median(r.after_warm_up().filter_map(|l| Some(r.days_between(l.submitted, l.completed?))))),
+        ..BASE
     },
     Metric {
         id: "backlog",
         name: "proposals waiting",
         unit: Unit::Count,
         better: Better::Down,
-        topic: Topic::Speed,
-        is_headline: false,
         definition: "Mean number of open proposals over the run; in a time series, since the previous reporting date.",
-        source: "guides: decision bottlenecks",
         value: Value::Apart { run: |r| r.mean_backlog(), at_date: |r| r.backlog_lately() },
+        ..BASE
     },
     Metric {
         id: "lapsed_share",
         name: "lapsed proposals",
         unit: Unit::Share,
         better: Better::Down,
-        topic: Topic::Speed,
-        is_headline: false,
         definition: "Share of decided proposals that lapsed because a quorum was missed or time ran out.",
         source: "guides: quorum",
         value: Value::OfRun(|r| share_that(r.decisions(), |l| l.outcome == Some(Outcome::Lapsed))),
+        ..BASE
     },
     Metric {
         id: "idle_share",
         name: "capacity idle while waiting",
         unit: Unit::Share,
         better: Better::Down,
-        topic: Topic::Speed,
-        is_headline: false,
         definition: "Share of the cells' capacity that was unused while a proposal waited for approval.",
-        source: "guides: decision bottlenecks",
         value: Value::OfRun(|r| share_of(r.idle, r.capacity)),
+        ..BASE
     },
     Metric {
         id: "governance_hours_per_decision",

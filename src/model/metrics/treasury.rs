@@ -7,6 +7,9 @@ use super::{Better, Metric, Record, Topic, Unit, Value};
 use crate::world::Treasury;
 use folkmoot_base::units::Money;
 
+/// What the metrics below have in common, unless they state otherwise.
+const BASE: Metric = Metric::base(Topic::Health, "guides: resource flow");
+
 /// See the module.
 pub const METRICS: &[Metric] = &[
     Metric {
@@ -14,66 +17,55 @@ pub const METRICS: &[Metric] = &[
         name: "money pledged",
         unit: Unit::Money,
         better: Better::Neither,
-        topic: Topic::Health,
-        is_headline: false,
         definition: "Money that funders pledged at the start.",
-        source: "guides: resource flow",
         value: Value::SoFar(|r| amount(r, |pool| pool.funders().iter().map(|funder| funder.pledged).sum())),
+        ..BASE
     },
     Metric {
         id: "money_paid_in",
         name: "money paid in",
         unit: Unit::Money,
         better: Better::Neither,
-        topic: Topic::Health,
-        is_headline: false,
         definition: "Money that funders have paid in so far.",
-        source: "guides: resource flow",
         value: Value::SoFar(|r| amount(r, Treasury::paid_in)),
+        ..BASE
     },
     Metric {
         id: "money_uncommitted",
         name: "uncommitted money",
         unit: Unit::Money,
         better: Better::Neither,
-        topic: Topic::Health,
-        is_headline: false,
         definition: "Money not committed to any work, in the common pool and in the cells' budgets.",
-        source: "guides: resource flow",
         value: Value::SoFar(|r| amount(r, Treasury::at_hand)),
+        ..BASE
     },
     Metric {
         id: "money_committed",
         name: "committed money",
         unit: Unit::Money,
         better: Better::Neither,
-        topic: Topic::Health,
-        is_headline: false,
         definition: "Money committed to work in progress.",
-        source: "guides: resource flow",
         value: Value::SoFar(|r| amount(r, Treasury::committed)),
+        ..BASE
     },
     Metric {
         id: "money_spent",
         name: "money spent on work",
         unit: Unit::Money,
         better: Better::Neither,
-        topic: Topic::Health,
-        is_headline: false,
         definition: "Money spent on work done and on purchases that need no work by a cell.",
-        source: "guides: resource flow",
         value: Value::SoFar(|r| amount(r, Treasury::spent)),
+        ..BASE
     },
     Metric {
         id: "money_withdrawn",
         name: "money withdrawn",
         unit: Unit::Money,
         better: Better::Down,
-        topic: Topic::Health,
-        is_headline: false,
         definition: "Money withdrawn by departing members.",
         source: "guides: exit rights",
         value: Value::SoFar(|r| amount(r, Treasury::returned)),
+        ..BASE
     },
     Metric {
         id: "money_diverted",

@@ -103,10 +103,9 @@ fn plain_found(found: &str) -> String {
         (Some(literal), _) => literal.split('`').nth(1).unwrap_or(literal).to_owned(),
         (None, Some(text)) => format!("`{}`", text.trim_matches('"')),
         (None, None) => match found {
-            "map" => "a table".into(),
+            "map" | "newtype variant" | "struct variant" => "a table".into(),
             "sequence" => "an array".into(),
             "unit" | "unit variant" => "a word".into(),
-            "newtype variant" | "struct variant" => "a table".into(),
             other => other.to_owned(),
         },
     }
@@ -117,9 +116,8 @@ fn plain_expected(expected: &str) -> String {
         "u8" => "a whole number from 0 to 255".into(),
         "u32" | "u64" => "a whole number from 0".into(),
         "a sequence" => "an array".into(),
-        "a map" => "a table".into(),
+        "a map" | "newtype variant" | "struct variant" => "a table".into(),
         "unit variant" => "a word".into(),
-        "newtype variant" | "struct variant" => "a table".into(),
         "a boolean" => "`true` or `false`".into(),
         "a string" => "a text in quotes".into(),
         other if other.starts_with("struct ") => "a table".into(),

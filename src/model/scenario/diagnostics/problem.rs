@@ -144,10 +144,7 @@ impl Problem {
     /// The problem as a program reads it.
     pub fn json(&self) -> Value {
         let parts = self.message.strip_prefix("expected ").and_then(|rest| rest.split_once(", found "));
-        let (expected, found) = match parts {
-            Some((expected, found)) => (Some(expected), found),
-            None => (None, self.message.as_str()),
-        };
+        let (expected, found) = parts.map_or((None, self.message.as_str()), |(expected, found)| (Some(expected), found));
         let mut object = json!({ "place": self.place(), "found": found, "expected": expected, "hint": self.way_out() });
         if self.severity == Severity::Warning {
             object["kind"] = json!(self.flaw);

@@ -104,11 +104,8 @@ fn gap(Kind { name, route, .. }: &Kind, currency: &str, above: Option<Money>, up
 fn costs(currency: &str, above: Option<Money>, up_to: Money) -> String {
     let above = above.map(|above| format!("more than {}", exact_money(currency, above)));
     let up_to = (up_to < NO_LIMIT).then(|| format!("up to {}", exact_money(currency, up_to)));
-    [above, up_to]
-        .into_iter()
-        .flatten()
-        .reduce(|above, up_to| format!("{above} and {up_to}"))
-        .unwrap_or_else(|| "anything".into())
+    let limits: Vec<String> = above.into_iter().chain(up_to).collect();
+    if limits.is_empty() { "anything".into() } else { limits.join(" and ") }
 }
 
 fn limits_of(stage: &Stage) -> [Option<Money>; 2] {

@@ -162,9 +162,9 @@ impl<'de> Deserialize<'de> for Law {
 
 impl Serialize for Law {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        match (self.0, LawTable::of(self.0)) {
-            (_, Some(table)) => table.serialize(serializer),
-            (law, None) => write_number(law.median(), serializer),
+        match LawTable::of(self.0) {
+            Some(table) => table.serialize(serializer),
+            None => write_number(self.0.median(), serializer),
         }
     }
 }
