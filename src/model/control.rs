@@ -124,11 +124,13 @@ pub fn procedures(scenario: &Scenario) -> Vec<Procedure> {
         for band in bands(&kind.route).into_iter().filter(|band| may_be_free || band.at_most != Some(Money(0))) {
             let mut cases = Vec::new();
             for &source in &sources {
-                let motion = Motion { scenario, world: sim.world(), route: &kind.route, source, band, proposer: None };
-                let stages = motion.play(false).0;
+                let motion = ProposalCase { scenario, world: sim.world(), route: &kind.route, source, band, proposer: None };
+                let stages = motion.compound_game(false).0;
                 let is_own = stages.iter().any(|(stage, _)| kind.route[stage.idx()].decider == Decider::OwnCell);
                 let own = is_own.then_some(scenario.sources[source.idx()].body);
-                cases.extend(motion.proposers(&stages).into_iter().map(|proposer| (own, Motion { proposer, ..motion })));
+                cases.extend(
+                    motion.distinct_proposers(&stages).into_iter().map(|proposer| (own, ProposalCase { proposer, ..motion })),
+                );
             }
             cases.sort_by_key(|(own, motion)| (motion.proposer, *own));
             cases.dedup_by_key(|(own, motion)| (motion.proposer, *own));
@@ -169,7 +171,7 @@ impl Control {
 }
 
 impl Coalitions {
-    fn of(scenario: &Scenario, game: &Compound, acts: Acts) -> Coalitions {
+    fn from_game(scenario: &Scenario, game: &Compound, acts: Acts) -> Coalitions {
         let (smallest, is_proven) = game.smallest(acts);
         let parties: Vec<PartyId> = game.parties().iter().copied().filter(|party| game.can(acts, &[*party])).collect();
         let (smallest, is_proven) = parties.first().map_or((smallest, is_proven), |party| (vec![*party], true));
@@ -181,7 +183,7 @@ impl Coalitions {
 
 /// What is asked for, and by whom.
 #[derive(Clone, Copy)]
-struct Motion<'w> {
+struct ProposalCase<'w> {
     scenario: &'w Scenario,
     world: &'w World<'w>,
     route: &'w Route,
@@ -190,30 +192,31 @@ struct Motion<'w> {
     proposer: Option<PartyId>,
 }
 
-impl Motion<'_> {
+impl ProposalCase<'_> {
     fn procedure(&self, own: Option<BodyId>) -> Procedure {
-        let (stages, control) = self.control(false);
-        let is_elected = stages.iter().any(|stage| self.election(*stage).is_some());
-        let mut notes: Vec<&str> = stages.iter().flat_map(|stage| self.notes(*stage)).collect();
+        let (stages, control) = self.analyse_control(false);
+        let is_elected = stages.iter().any(|stage| self.body_election(*stage).is_some());
+        let mut notes: Vec<&str> = stages.iter().flat_map(|stage| self.stage_assumptions(*stage)).collect();
         notes.sort_unstable();
         notes.dedup();
-        let (kind, by_election) = (self.scenario.sources[self.source.idx()].kind, is_elected.then(|| self.control(true).1));
-        let bypassed = stages.iter().copied().filter(|stage| self.lapses_onwards(*stage)).collect();
+        let (kind, by_election) =
+            (self.scenario.sources[self.source.idx()].kind, is_elected.then(|| self.analyse_control(true).1));
+        let bypassed = stages.iter().copied().filter(|stage| self.is_bypassed_by_lapse(*stage)).collect();
         Procedure { kind, band: self.band, own, proposer: self.proposer, stages, bypassed, notes, control, by_election }
     }
 
-    fn control(&self, electors_play: bool) -> (Vec<StageId>, Result<Control, &'static str>) {
-        let (stages, game) = self.play(electors_play);
+    fn analyse_control(&self, electors_play: bool) -> (Vec<StageId>, Result<Control, &'static str>) {
+        let (stages, game) = self.compound_game(electors_play);
         let players = |(stage, assembly): &(StageId, Assembly)| match &assembly.seating {
             Seating::Election(election, electors) => Some((election.by, electors.clone())),
             Seating::Own | Seating::Panel(_) => {
-                Some((self.body(*stage)?, assembly.seats.iter().map(|(party, _)| *party).collect()))
+                Some((self.deciding_body(*stage)?, assembly.seats.iter().map(|(party, _)| *party).collect()))
             }
         };
         let control = game.map(|game| Control {
             n_parties: game.parties().len(),
-            carry: Coalitions::of(self.scenario, &game, Acts::Carry),
-            stop: Coalitions::of(self.scenario, &game, Acts::Stop),
+            carry: Coalitions::from_game(self.scenario, &game, Acts::Carry),
+            stop: Coalitions::from_game(self.scenario, &game, Acts::Stop),
             bodies: stages.iter().filter_map(players).collect(),
             has_panel: stages.iter().any(|(_, assembly)| matches!(assembly.seating, Seating::Panel(_))),
             game,
@@ -222,10 +225,10 @@ impl Motion<'_> {
     }
 
     /// The stages that it may enter with who sits there, and their game.
-    fn play(&self, electors_play: bool) -> (Vec<(StageId, Assembly)>, Result<Compound, &'static str>) {
+    fn compound_game(&self, electors_play: bool) -> (Vec<(StageId, Assembly)>, Result<Compound, &'static str>) {
         let mut stages = Vec::new();
         let game = Compound::of(self.route, self.band.cost(), &mut |stage| {
-            let assembly = self.assembly(stage, electors_play);
+            let assembly = self.stage_assembly(stage, electors_play);
             stages.push((stage, assembly.clone()));
             assembly
         });
@@ -233,12 +236,12 @@ impl Motion<'_> {
         (stages, game)
     }
 
-    fn assembly(&self, id: StageId, electors_play: bool) -> Assembly {
+    fn stage_assembly(&self, id: StageId, electors_play: bool) -> Assembly {
         let (stage, chairs) = (&self.route[id.idx()], self.world.seats());
         let row = chairs.row_of(self.source, id);
         let holders = chairs.holders(row, self.world.parties().active()).take(chairs.row(row).electorate.seats as usize);
         let mut seats: Vec<(PartyId, Seat)> = holders.map(|(group, party, weight)| (party, Seat { group, weight })).collect();
-        if let Some((election, body)) = self.election(id).zip(self.body(id)).filter(|_| electors_play) {
+        if let Some((election, body)) = self.body_election(id).zip(self.deciding_body(id)).filter(|_| electors_play) {
             let electors: Vec<PartyId> = chairs.members(election.by).collect();
             // Nobody is seated without a vote.
             let filled =
@@ -251,7 +254,7 @@ impl Motion<'_> {
     }
 
     /// Of those who may ask: the first of each group who must stay out somewhere, and `None` for all who need not.
-    fn proposers(&self, stages: &[(StageId, Assembly)]) -> Vec<Option<PartyId>> {
+    fn distinct_proposers(&self, stages: &[(StageId, Assembly)]) -> Vec<Option<PartyId>> {
         let stays_out = |party: &PartyId| {
             let mut recusing = stages.iter().filter(|(stage, _)| self.route[stage.idx()].recuses_proposer);
             recusing.any(|(_, assembly)| assembly.seats.binary_search_by_key(party, |(holder, _)| *holder).is_ok())
@@ -263,17 +266,17 @@ impl Motion<'_> {
     }
 
     /// The body that is asked in a stage.
-    fn body(&self, stage: StageId) -> Option<BodyId> {
+    fn deciding_body(&self, stage: StageId) -> Option<BodyId> {
         let Stage { decider, mechanism, .. } = &self.route[stage.idx()];
         decider.body(self.scenario.sources[self.source.idx()].body).filter(|_| mechanism.asks() != Asks::Nothing)
     }
 
-    fn election(&self, stage: StageId) -> Option<Election> {
-        self.scenario.bodies[self.body(stage)?.idx()].elected
+    fn body_election(&self, stage: StageId) -> Option<Election> {
+        self.scenario.bodies[self.deciding_body(stage)?.idx()].elected
     }
 
     /// Whether silence does not pass a stage, and what lapses there goes further than what is refused.
-    fn lapses_onwards(&self, id: StageId) -> bool {
+    fn is_bypassed_by_lapse(&self, id: StageId) -> bool {
         let (stage, seats) = (&self.route[id.idx()], self.world.seats());
         let silence =
             Facts { elapsed: Ticks(u32::MAX), ..Facts::all_spoken(seats.row(seats.row_of(self.source, id)).electorate) };
@@ -281,7 +284,7 @@ impl Motion<'_> {
         goes_on && stage.ending(&silence) != Some(Ending::Pass)
     }
 
-    fn notes(&self, id: StageId) -> impl Iterator<Item = &'static str> {
+    fn stage_assumptions(&self, id: StageId) -> impl Iterator<Item = &'static str> {
         let stage = &self.route[id.idx()];
         let revises = [stage.on_pass, stage.on_block, stage.on_lapse].iter().any(|next| matches!(next, Next::Revise { .. }));
         let notes = [
@@ -290,8 +293,8 @@ impl Motion<'_> {
             (stage.mechanism.delegation().is_some(), "no votes are delegated"),
             (stage.mechanism.draws(0).is_some(), "nobody appeals to a larger jury"),
             (self.scenario.panel(stage, 0).is_some(), "indices are means over all panels that may be drawn"),
-            (self.election(id).is_some(), "seats as first elected"),
-            (self.lapses_onwards(id), "nobody withholds a vote to let a stage lapse"),
+            (self.body_election(id).is_some(), "seats as first elected"),
+            (self.is_bypassed_by_lapse(id), "nobody withholds a vote to let a stage lapse"),
             (revises, "a revision changes nobody's mind"),
             (self.scenario.organisation.protest.is_some(), "no protest delays the proposal"),
         ];

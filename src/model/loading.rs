@@ -26,7 +26,7 @@ impl Scenario {
     /// # Errors
     /// Everything that is wrong with the file or an edit, each with its place.
     pub fn load_with(path: impl AsRef<Path>, sets: &[(String, String)]) -> Result<(Scenario, Vec<Problem>), Problems> {
-        load::load(path.as_ref(), sets, &TABLES).and_then(that_fits)
+        load::load(path.as_ref(), sets, &TABLES).and_then(reject_if_too_large)
     }
 
     /// The same with all [drafting errors](crate::drafting) among its warnings. Some take trial runs to find: up to some seconds.
@@ -37,7 +37,7 @@ impl Scenario {
     pub fn review(path: &Path, sets: &[(String, String)]) -> Result<(Scenario, Vec<Problem>, Vec<String>), Problems> {
         let shown = path.display().to_string();
         let text = crate::input::read_toml(path).map_err(|error| load::unreadable(&shown, &error))?;
-        let (scenario, mut warnings) = load::parse(&shown, &text, path.parent(), sets, &TABLES).and_then(that_fits)?;
+        let (scenario, mut warnings) = load::parse(&shown, &text, path.parent(), sets, &TABLES).and_then(reject_if_too_large)?;
         let untried = crate::drafting::review(&scenario, &load::edited(&shown, &text, sets)?, &mut warnings);
         load::sort(&mut warnings, &shown);
         Ok((scenario, warnings, untried))
@@ -81,7 +81,7 @@ impl Scenario {
     /// # Errors
     /// Everything that is wrong with the text or an edit, each with its place.
     pub fn parse_with(name: &str, text: &str, sets: &[(String, String)]) -> Result<(Scenario, Vec<Problem>), Problems> {
-        load::parse(name, text, None, sets, &TABLES).and_then(that_fits)
+        load::parse(name, text, None, sets, &TABLES).and_then(reject_if_too_large)
     }
 
     /// The scenario for a search among adversaries; `None` of one that has let go of its text.
@@ -91,7 +91,7 @@ impl Scenario {
 }
 
 /// Refuses a scenario that asks for too much.
-fn that_fits((scenario, warnings): (Scenario, Vec<Problem>)) -> Result<(Scenario, Vec<Problem>), Problems> {
+fn reject_if_too_large((scenario, warnings): (Scenario, Vec<Problem>)) -> Result<(Scenario, Vec<Problem>), Problems> {
     match scenario.too_large {
         Some(problem) => Err(Problem::into(*problem)),
         None => Ok((scenario, warnings)),

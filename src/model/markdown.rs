@@ -3,7 +3,7 @@
 use folkmoot_base::text::visible;
 
 /// Characters that start inline markup in CommonMark, GitHub's dialect or Pandoc's.
-const MARKUP: &str = "\\`*_[]<>&#~$^{}@";
+const MARKUP_CHARACTERS: &str = "\\`*_[]<>&#~$^{}@";
 
 /// Returns the text on one line, with a backslash before everything that would become markup or a link.
 pub fn literal(text: &str) -> String {
@@ -22,7 +22,7 @@ pub fn literal(text: &str) -> String {
             '.' | ')' => at == digits && digits > 0 && after.starts_with(' '),
             _ => false,
         };
-        if MARKUP.contains(letter) || starts_link || starts_list {
+        if MARKUP_CHARACTERS.contains(letter) || starts_link || starts_list {
             escaped.push('\\');
         }
         escaped.push(letter);

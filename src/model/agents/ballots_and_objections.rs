@@ -25,7 +25,7 @@ pub fn act(view: View, party: PartyId, matter: &Matter, crowd: &Crowd) -> Option
     let objects = || opinion.total() < -view.theta(party) * matter.need;
     match matter.asks {
         Asks::Ballot => {
-            let choice = ballot(opinion.total(), crowd.tolerance);
+            let choice = ballot_for_opinion(opinion.total(), crowd.tolerance);
             let ground = (choice == Ballot::No).then(|| opinion.worst_ground());
             let choice = if matter.may_veto && choice == Ballot::No && objects() { Ballot::Veto } else { choice };
             Some(Intent::Vote(party, matter.slot, choice, ground))
@@ -38,7 +38,7 @@ pub fn act(view: View, party: PartyId, matter: &Matter, crowd: &Crowd) -> Option
 }
 
 /// Yes above the tolerance, no below its negative, else an abstention.
-fn ballot(total: f64, tolerance: f64) -> Ballot {
+fn ballot_for_opinion(total: f64, tolerance: f64) -> Ballot {
     if total > tolerance {
         Ballot::Yes
     } else if total < -tolerance {

@@ -9,7 +9,7 @@ use folkmoot_base::rules::choice::{Mark, Says, TOP, WHOLE};
 use folkmoot_base::units::PartyId;
 
 /// How much somebody wants a proposal that it is behind, units of merit: more than anything else.
-const LOYALTY: f64 = 1e6;
+const OWN_PROPOSAL_UTILITY: f64 = 1e6;
 
 /// Ballots on everything that is chosen from tonight.
 ///
@@ -18,11 +18,11 @@ pub fn choose(view: View, wanted: &mut Vec<(f64, usize)>, intents: &mut Vec<Inte
     for together in view.slate().chunk_by(|one, next| view.are_compared(*one, *next)) {
         let Asks::Choice(says) = view.matter(together[0]).asks else { continue };
         for party in view.voters(together[0]) {
-            if compare(view, party, together, wanted) {
-                fill_in(says, wanted);
+            if rank_proposals(view, party, together, wanted) {
+                scale_to_ballot(says, wanted);
                 for (at, slot) in together.iter().enumerate() {
                     let place = wanted.iter().position(|(_, wanted)| *wanted == at);
-                    let mark = place.map_or(Mark::PassedOver, |place| mark(says, place, wanted[place].0));
+                    let mark = place.map_or(Mark::PassedOver, |place| ballot_mark(says, place, wanted[place].0));
                     intents.push(Intent::Mark(party, *slot, mark));
                 }
             }
@@ -31,7 +31,7 @@ pub fn choose(view: View, wanted: &mut Vec<(f64, usize)>, intents: &mut Vec<Inte
 }
 
 /// Finds what a party wants, how much, and where it stands, the best first; `false` if it has read nothing.
-fn compare(view: View, party: PartyId, together: &[Slot], wanted: &mut Vec<(f64, usize)>) -> bool {
+fn rank_proposals(view: View, party: PartyId, together: &[Slot], wanted: &mut Vec<(f64, usize)>) -> bool {
     wanted.clear();
     let mut has_read = false;
     for (at, slot) in together.iter().enumerate().filter(|(_, slot)| view.has_read(party, **slot)) {
@@ -39,7 +39,7 @@ fn compare(view: View, party: PartyId, together: &[Slot], wanted: &mut Vec<(f64,
         let matter = view.matter(*slot);
         let crowd = view.crowd(view.group(party), matter.source);
         let total = match view.is_behind(party, &matter) {
-            true => LOYALTY,
+            true => OWN_PROPOSAL_UTILITY,
             false => Opinion::of(&crowd, &view.sight(party, &matter, &crowd)).total(),
         };
         if total > crowd.tolerance && !view.is_against(party, &matter) {
@@ -51,7 +51,7 @@ fn compare(view: View, party: PartyId, together: &[Slot], wanted: &mut Vec<(f64,
 }
 
 /// Turns how much a party wants things into what its ballot says of them: nothing is left of what there is no room for.
-fn fill_in(says: Says, wanted: &mut Vec<(f64, usize)>) {
+fn scale_to_ballot(says: Says, wanted: &mut Vec<(f64, usize)>) {
     let best = wanted.first().map_or(1.0, |(best, _)| *best);
     let all: f64 = wanted.iter().map(|(much, _)| much).sum();
     match says {
@@ -63,7 +63,7 @@ fn fill_in(says: Says, wanted: &mut Vec<(f64, usize)>) {
 }
 
 /// What a ballot says of what stands in a place of its owner's, from 0. Whatever is wanted gets something.
-fn mark(says: Says, place: usize, much: f64) -> Mark {
+fn ballot_mark(says: Says, place: usize, much: f64) -> Mark {
     let number = (much + 0.5).max(1.0) as u16;
     match says {
         Says::One | Says::Any => Mark::Named,
@@ -88,8 +88,8 @@ mod tests {
             (Says::Parts, vec![Mark::Part(664), Mark::Part(332), Mark::Part(3)]),
         ] {
             let mut wanted = liked.to_vec();
-            fill_in(says, &mut wanted);
-            let found: Vec<Mark> = wanted.iter().enumerate().map(|(place, (much, _))| mark(says, place, *much)).collect();
+            scale_to_ballot(says, &mut wanted);
+            let found: Vec<Mark> = wanted.iter().enumerate().map(|(place, (much, _))| ballot_mark(says, place, *much)).collect();
             assert_eq!(found, marks, "{says:?}");
         }
     }

@@ -5,7 +5,7 @@ use crate::world::{Idea, View};
 use folkmoot_base::math;
 
 /// What is left of an idea for each proposal stopped before it; every two that were accepted win one back.
-const CONCESSION: f64 = 0.98;
+const CONCESSION_FACTOR: f64 = 0.98;
 
 /// Whether the owner of an idea wants it done. Indifference is enough.
 pub fn wants_to_submit(view: View, idea: &Idea) -> bool {
@@ -20,5 +20,5 @@ pub fn wants_to_submit(view: View, idea: &Idea) -> bool {
 pub fn shade(view: View, idea: Idea) -> Idea {
     let Some((stopped, accepted)) = view.acceptance_met(idea.source) else { return idea };
     let steps = f64::from(stopped.saturating_sub(accepted / 2));
-    idea.shaded(math::pow(CONCESSION, steps))
+    idea.shaded(math::pow(CONCESSION_FACTOR, steps))
 }

@@ -14,7 +14,7 @@ use folkmoot_base::rules::{Asks, Defect, Flaw, Next, Verdict};
 use folkmoot_base::units::PartyId;
 
 /// Keys and values that are tried as mends, the mildest first. A rule refuses those that it does not have.
-const MENDS: [(&str, &str); 11] = [
+const CANDIDATE_FIXES: [(&str, &str); 11] = [
     ("cap", "\"30%\""),
     ("cap", "\"20%\""),
     ("cap", "\"10%\""),
@@ -29,11 +29,11 @@ const MENDS: [(&str, &str); 11] = [
 ];
 
 /// Stages for which mends are tried: each try reads the scenario anew.
-const MOST_MENDED: usize = 8;
+const MAX_STAGES_WITH_FIXES: usize = 8;
 
 /// What a seat can do against all others.
 #[derive(Clone, Copy, PartialEq)]
-enum Feat {
+enum SeatPower {
     Pass,
     Stop,
     Boycott,
@@ -44,7 +44,7 @@ enum Feat {
 /// A seat that decides a stage.
 pub struct DecisiveSeat<'s> {
     venue: StageContext<'s>,
-    feat: Feat,
+    feat: SeatPower,
     party: PartyId,
     /// Its share of the weight, 0 to 1; `None` where all seats weigh alike.
     share: Option<f64>,
@@ -54,24 +54,27 @@ pub struct DecisiveSeat<'s> {
 
 /// The heaviest such seat of every stage that has one.
 pub fn all<'s>(world: &World<'s>) -> Vec<DecisiveSeat<'s>> {
-    StageContext::all(world.scenario()).into_iter().filter_map(|venue| DecisiveSeat::of(world, venue)).collect()
+    StageContext::all(world.scenario()).into_iter().filter_map(|venue| DecisiveSeat::find(world, venue)).collect()
 }
 
 /// Those whose no is not overruled further on the way.
 pub fn defects(scenario: &Scenario, seats: &[DecisiveSeat]) -> Vec<Defect> {
-    let procedures = if seats.iter().any(|seat| seat.feat == Feat::Stop) { procedures(scenario) } else { Vec::new() };
+    let procedures = if seats.iter().any(|seat| seat.feat == SeatPower::Stop) { procedures(scenario) } else { Vec::new() };
     let lasting = seats.iter().filter(|seat| seat.has_last_word(&procedures));
-    lasting.enumerate().map(|(idx, seat)| seat.defect(if idx < MOST_MENDED { &MENDS } else { &[] })).collect()
+    lasting
+        .enumerate()
+        .map(|(idx, seat)| seat.to_defect(if idx < MAX_STAGES_WITH_FIXES { &CANDIDATE_FIXES } else { &[] }))
+        .collect()
 }
 
 impl<'s> DecisiveSeat<'s> {
     /// Whether the stage has such a seat in another run too.
     pub fn recurs(&mut self, world: &World) -> bool {
-        let other = DecisiveSeat::of(world, self.venue);
+        let other = DecisiveSeat::find(world, self.venue);
         other.inspect(|other| self.varies |= (other.party, other.share) != (self.party, self.share)).is_some()
     }
 
-    fn of(world: &World, venue: StageContext<'s>) -> Option<DecisiveSeat<'s>> {
+    fn find(world: &World, venue: StageContext<'s>) -> Option<DecisiveSeat<'s>> {
         let (rule, body) = (&venue.stage().mechanism, venue.body()?);
         let seats = venue.holders(world);
         let whole: u64 = seats.iter().map(|(.., weight)| weight.0).sum();
@@ -92,11 +95,13 @@ impl<'s> DecisiveSeat<'s> {
         let feat = |&(_, one, weight): &SeatHolder| match rule.play() {
             // Where money or ballots are shared out, weight may count by its root.
             Err(_) if rule.is_joint() && matches!(rule.asks(), Asks::Ballot | Asks::Choice(Says::Parts)) => None,
-            Err(_) => (weight.0 > whole / 2).then_some(Feat::Outweigh),
+            Err(_) => (weight.0 > whole / 2).then_some(SeatPower::Outweigh),
             Ok(_) if !passes(&|_| Some(true)) || passes(&|_| Some(false)) || is_said => None,
-            Ok(_) if passes(&|party| Some(party == one)) => Some(Feat::Pass),
-            Ok(_) if !passes(&|party| Some(party != one)) => Some(Feat::Stop),
-            Ok(_) => (rule.delegation().is_none() && !passes(&|party| (party != one).then_some(true))).then_some(Feat::Boycott),
+            Ok(_) if passes(&|party| Some(party == one)) => Some(SeatPower::Pass),
+            Ok(_) if !passes(&|party| Some(party != one)) => Some(SeatPower::Stop),
+            Ok(_) => {
+                (rule.delegation().is_none() && !passes(&|party| (party != one).then_some(true))).then_some(SeatPower::Boycott)
+            }
         };
         let heaviest =
             seats.chunk_by(|one, next| one.0 == next.0).filter_map(|group| group.iter().rev().max_by_key(|seat| seat.2));
@@ -117,13 +122,13 @@ impl<'s> DecisiveSeat<'s> {
         let ways = procedures.iter().filter(|way| way.kind == venue.kind() && way.stages.contains(&venue.id));
         let mut controls = ways.filter_map(|way| way.control.as_ref().ok());
         match self.feat {
-            Feat::Pass | Feat::Outweigh => true,
-            Feat::Stop => is_final(venue.stage().on_block) || controls.any(|control| control.stop.parties.contains(party)),
-            Feat::Boycott => is_final(venue.stage().on_lapse),
+            SeatPower::Pass | SeatPower::Outweigh => true,
+            SeatPower::Stop => is_final(venue.stage().on_block) || controls.any(|control| control.stop.parties.contains(party)),
+            SeatPower::Boycott => is_final(venue.stage().on_lapse),
         }
     }
 
-    fn defect(&self, mends: &[(&str, &str)]) -> Defect {
+    fn to_defect(&self, mends: &[(&str, &str)]) -> Defect {
         let DecisiveSeat { venue, party, .. } = *self;
         let (scenario, stage) = (venue.scenario, &venue.stage().name);
         let group = scenario.groups.iter().find(|group| group.parties().contains(&party.idx())).expect("a party has a group");
@@ -133,15 +138,15 @@ impl<'s> DecisiveSeat<'s> {
             Some(share) => format!("`{}`, with {share} of the votes,", group.name_of(group.place_of(party))),
         };
         let message = match self.feat {
-            Feat::Pass => format!("{who} can pass any proposal in `{stage}` against all others"),
-            Feat::Stop => format!("{who} can block any proposal in `{stage}` against all others"),
-            Feat::Boycott => format!("{who} can block any proposal in `{stage}` by not taking part"),
-            Feat::Outweigh => format!("{who} outweighs all others together in `{stage}`"),
+            SeatPower::Pass => format!("{who} can pass any proposal in `{stage}` against all others"),
+            SeatPower::Stop => format!("{who} can block any proposal in `{stage}` against all others"),
+            SeatPower::Boycott => format!("{who} can block any proposal in `{stage}` by not taking part"),
+            SeatPower::Outweigh => format!("{who} outweighs all others together in `{stage}`"),
         };
         let helps = |(key, value): &&(&str, &str)| {
             amended(scenario, venue.rule_path(key), value).is_some_and(|scenario| {
                 let (sim, venue) = (Simulation::new(&scenario, 0), StageContext { scenario: &scenario, ..venue });
-                DecisiveSeat::of(sim.world(), venue).is_none()
+                DecisiveSeat::find(sim.world(), venue).is_none()
                     && super::unreachable_outcomes::defects(sim.world(), &venue).is_empty()
             })
         };

@@ -30,10 +30,10 @@ use pilot::Pilot;
 use stage_context::StageContext;
 
 /// What comes about less often than this practically never does.
-const RARE: f64 = 0.1;
+const RARE_SHARE: f64 = 0.1;
 
 /// Runs whose seats must all show a fault: holdings may be drawn, and seats elected.
-const SEATINGS: u64 = 5;
+const SEATING_RUNS: u64 = 5;
 
 /// Adds to the warnings that reading a scenario gave; a stage, or any other place, is told of once for each kind of error.
 /// Gives the paths of the stages whose turnout could not be tried.
@@ -79,7 +79,7 @@ pub fn at_the_start(scenario: &Scenario) -> Vec<Defect> {
     };
     let mut sim = Simulation::new(scenario, 0);
     let (mut found, mut decisive) = (look(&sim), dominant_seat::all(sim.world()));
-    for replicate in 1..SEATINGS {
+    for replicate in 1..SEATING_RUNS {
         if found.is_empty() && decisive.is_empty() {
             break;
         }

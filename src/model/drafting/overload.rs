@@ -9,20 +9,22 @@ use folkmoot_base::math;
 use folkmoot_base::units::BodyId;
 
 /// A cell busier than this has no slack: its queue grows in every bad month.
-const BUSY: f64 = 0.9;
+const MAX_LOAD: f64 = 0.9;
 
 /// Warnings of queues that hardly empty.
 pub fn warnings(scenario: &Scenario, trial: &Observations, document: &Document) -> Vec<Problem> {
-    let mut found = busy_cells(scenario, document);
-    found.extend((0..scenario.bodies.len()).filter_map(|idx| full_agenda(scenario, BodyId::at(idx), trial, document)));
+    let mut found = overloaded_cell_warnings(scenario, document);
+    found.extend((0..scenario.bodies.len()).filter_map(|idx| full_agenda_warning(scenario, BodyId::at(idx), trial, document)));
     found.extend(
-        StageContext::all(scenario).iter().filter_map(|venue| full_stage(venue, trial.stages.get(&venue.key())?, document)),
+        StageContext::all(scenario)
+            .iter()
+            .filter_map(|venue| stage_queue_warning(venue, trial.stages.get(&venue.key())?, document)),
     );
     found
 }
 
-fn busy_cells(scenario: &Scenario, document: &Document) -> Vec<Problem> {
-    let busy = scenario.cells.iter().zip(scenario.outlook().loads).filter(|(_, load)| *load > BUSY);
+fn overloaded_cell_warnings(scenario: &Scenario, document: &Document) -> Vec<Problem> {
+    let busy = scenario.cells.iter().zip(scenario.outlook().loads).filter(|(_, load)| *load > MAX_LOAD);
     let warning = |name: &str, load| {
         let message = format!("cell `{name}` is loaded to {} of its capacity, so its queue will grow", percent(load));
         let hint = "give it more `members` or smaller `work`, or expect delays to dominate the results";
@@ -31,7 +33,7 @@ fn busy_cells(scenario: &Scenario, document: &Document) -> Vec<Problem> {
     busy.map(|(cell, load)| warning(&cell.name, load)).collect()
 }
 
-fn full_agenda(scenario: &Scenario, id: BodyId, trial: &Observations, document: &Document) -> Option<Problem> {
+fn full_agenda_warning(scenario: &Scenario, id: BodyId, trial: &Observations, document: &Document) -> Option<Problem> {
     let body = &scenario.bodies[id.idx()];
     let (slots, every) = body.meets.as_ref().and_then(|meets| Some((meets.slots?, meets.every)))?;
     let tabled = trial
@@ -44,12 +46,12 @@ fn full_agenda(scenario: &Scenario, id: BodyId, trial: &Observations, document: 
     (n_items - 2.0 * math::sqrt(n_items) > f64::from(slots) * n_meetings).then(|| {
         let each = n_items / n_meetings;
         let message = format!("about {each:.1} proposals arrive per meeting of `{}`, which handles {slots}", body.name);
-        let hint = format!("write `slots = {}`, meet more often, or expect many to stay undecided", (each / BUSY).ceil());
+        let hint = format!("write `slots = {}`, meet more often, or expect many to stay undecided", (each / MAX_LOAD).ceil());
         document.at(&meets_path(body, "slots"), message).hint(hint).warning()
     })
 }
 
-fn full_stage(
+fn stage_queue_warning(
     venue: &StageContext,
     &StageSample { n_opened, n_queued, .. }: &StageSample,
     document: &Document,

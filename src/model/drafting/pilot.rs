@@ -11,21 +11,21 @@ use folkmoot_base::units::{BodyId, KindId, PartyId, ProposalId, StageId, Tick};
 use std::collections::BTreeMap;
 
 /// Work of all trials of one review, in pairs of a party and an open proposal for a tick; each trial may use a third of what is left.
-const WORK: u64 = 600_000_000;
+const WORK_BUDGET: u64 = 600_000_000;
 /// Work of a tick and of an event, in the same unit.
-const OF_TICK: u64 = 300;
-const OF_EVENT: u64 = 20;
+const WORK_PER_TICK: u64 = 300;
+const WORK_PER_EVENT: u64 = 20;
 
 /// Runs of a trial: where nothing looks amiss, where something does, and at most.
-const FEW_RUNS: u64 = 3;
+const MIN_RUNS: u64 = 3;
 const RUNS_IN_DOUBT: u64 = 10;
-const MOST_RUNS: u64 = 40;
+const MAX_RUNS: u64 = 40;
 /// Decisions that tell a share to some points, and the fewest of which anything is said.
-const PLENTY: u32 = 200;
+const AMPLE_DECISIONS: u32 = 200;
 pub const FEWEST: u32 = 20;
 
 /// So many readers are not "hardly anybody", however large their body is; nor is a quarter of it.
-const A_HANDFUL: u32 = 5;
+const MAX_TINY_TURNOUT: u32 = 5;
 
 /// Makes trial runs as long as its work lasts.
 pub struct Pilot {
@@ -70,13 +70,13 @@ struct Readership {
 
 impl Pilot {
     pub fn new() -> Pilot {
-        Pilot { work: WORK }
+        Pilot { work: WORK_BUDGET }
     }
 
     /// Runs of the scenario as it is, until there is no doubt of the money, nor of any stage that a usual run comes to.
     pub fn survey(&mut self, scenario: &Scenario) -> Observations {
-        let is_short = is_short(scenario);
-        self.run(scenario, |seen, n_runs| {
+        let is_short = has_short_runway(scenario);
+        self.run_until(scenario, |seen, n_runs| {
             let may_dry = is_short || seen.dry.iter().any(Option::is_some);
             let mut usual = seen.stages.values().filter(|sample| u64::from(sample.n_opened) >= n_runs);
             (!may_dry || n_runs >= RUNS_IN_DOUBT) && usual.all(|sample| sample.is_settled(n_runs))
@@ -86,23 +86,23 @@ impl Pilot {
     /// The same for the sake of one stage; `None` where too few decisions come about.
     pub fn sample(&mut self, venue: &StageContext) -> Option<StageSample> {
         let (scenario, key) = (venue.scenario, venue.key());
-        if self.work / 3 < u64::from(FEWEST) * (OF_TICK + scenario.demand.parties) {
+        if self.work / 3 < u64::from(FEWEST) * (WORK_PER_TICK + scenario.demand.parties) {
             return None;
         }
-        let mut seen = self.run(scenario, |seen, n_runs| {
+        let mut seen = self.run_until(scenario, |seen, n_runs| {
             seen.stages.get(&key).is_none_or(|sample| sample.n_ended == 0 || sample.is_settled(n_runs))
         });
         seen.stages.remove(&key).filter(|sample| sample.n_ended >= FEWEST)
     }
 
-    fn run(&mut self, scenario: &Scenario, is_enough: impl Fn(&Observations, u64) -> bool) -> Observations {
+    fn run_until(&mut self, scenario: &Scenario, is_enough: impl Fn(&Observations, u64) -> bool) -> Observations {
         let (mut seen, reserve, parties) = (Observations::default(), self.work - self.work / 3, scenario.demand.parties);
-        let (mut sim, is_short) = (Simulation::new(scenario, 0), is_short(scenario));
-        for replicate in 1..=MOST_RUNS {
+        let (mut sim, is_short) = (Simulation::new(scenario, 0), has_short_runway(scenario));
+        for replicate in 1..=MAX_RUNS {
             let (mut open, mut dry) = (BTreeMap::new(), None);
             while sim.step() {
                 let world = sim.world();
-                seen.note(world, &mut open);
+                seen.record(world, &mut open);
                 let is_dry = sim.events().iter().any(|event| match *event {
                     // A round lets lapse what it has no money for.
                     Event::Decided(proposal, Outcome::Lapsed) => {
@@ -113,7 +113,7 @@ impl Pilot {
                 dry = dry.or(is_dry.then(|| world.now()));
                 // Whoever finishes an item looks through all that lies on the desk.
                 let (n_open, n_events) = (world.n_open() as u64, sim.events().len() as u64);
-                let work = OF_TICK + (OF_EVENT + n_open / 3) * n_events + (parties + OF_EVENT) * (1 + n_open);
+                let work = WORK_PER_TICK + (WORK_PER_EVENT + n_open / 3) * n_events + (parties + WORK_PER_EVENT) * (1 + n_open);
                 self.work = self.work.saturating_sub(work);
                 if self.work <= reserve || overflows(parties, world.n_open()) {
                     return seen;
@@ -123,7 +123,7 @@ impl Pilot {
             for (proposal, id) in sim.world().queued() {
                 seen.stages.entry(StageContext::of(sim.world(), proposal, id).key()).or_default().n_queued += 1;
             }
-            if replicate >= FEW_RUNS && is_enough(&seen, replicate) {
+            if replicate >= MIN_RUNS && is_enough(&seen, replicate) {
                 break;
             }
             sim.reset(replicate);
@@ -138,7 +138,7 @@ impl Observations {
         self.stages.keys().any(|key| (key.0, key.1) == (kind, stage))
     }
 
-    fn note(&mut self, world: &World, open: &mut BTreeMap<ProposalId, Readership>) {
+    fn record(&mut self, world: &World, open: &mut BTreeMap<ProposalId, Readership>) {
         let venue = |proposal, id| StageContext::of(world, proposal, id);
         self.n_ticks += 1;
         let mut closings = world.closings().iter();
@@ -163,7 +163,7 @@ impl Observations {
                     if closing.electorate.seats > 0 || venue.body().is_none() {
                         sample.n_unread +=
                             u32::from(open.entry(proposal).or_default().is_too_small(world, &venue, closing, ending));
-                        sample.note(&venue, closing, ending);
+                        sample.record(&venue, closing, ending);
                     }
                 }
                 _ => {}
@@ -180,10 +180,10 @@ impl StageSample {
     }
 
     fn is_settled(&self, n_runs: u64) -> bool {
-        self.is_clear() || n_runs >= RUNS_IN_DOUBT && self.n_ended >= PLENTY
+        self.is_clear() || n_runs >= RUNS_IN_DOUBT && self.n_ended >= AMPLE_DECISIONS
     }
 
-    fn note(&mut self, venue: &StageContext, closing: &Closing, ending: Ending) {
+    fn record(&mut self, venue: &StageContext, closing: &Closing, ending: Ending) {
         let (stage, Closing { count, electorate, usual_turnout, .. }) = (venue.stage(), *closing);
         self.n_ended += 1;
         self.n_passed += u32::from(ending == Ending::Pass);
@@ -221,19 +221,19 @@ impl Readership {
             Asks::Objection => false,
             _ if venue.is_veto() => false,
             Asks::Consent => is_over && ending == Ending::Lapse && cast.seats + closing.objections.seats < all.seats,
-            Asks::Ballot | Asks::Choice(_) if !is_over || cast.seats > A_HANDFUL || cast.seats == all.seats => false,
+            Asks::Ballot | Asks::Choice(_) if !is_over || cast.seats > MAX_TINY_TURNOUT || cast.seats == all.seats => false,
             Asks::Ballot | Asks::Choice(_) => {
                 let sits = !stage.recuses_proposer && (self.panel.is_empty() || self.panel.contains(&proposer));
                 let own = venue.holders(world).into_iter().find(|(_, party, _)| sits && *party == proposer);
                 let seats = cast.seats.saturating_sub(own.is_some().into());
                 let weight = cast.weight.0.saturating_sub(own.map_or(0, |(.., weight)| weight.0));
-                seats < A_HANDFUL && 4 * seats < all.seats && weight <= all.weight.0 / 4
+                seats < MAX_TINY_TURNOUT && 4 * seats < all.seats && weight <= all.weight.0 / 4
             }
         }
     }
 }
 
-fn is_short(scenario: &Scenario) -> bool {
+fn has_short_runway(scenario: &Scenario) -> bool {
     let outlook = scenario.outlook();
     outlook.runway_months.is_some_and(|months| months < outlook.horizon_months)
 }

@@ -13,7 +13,7 @@ use folkmoot_base::rules::admission::Admission;
 use folkmoot_base::units::{Money, Ticks};
 
 /// Ideas in a run.
-const IDEAS: f64 = 12.0;
+const IDEAS_PER_RUN: f64 = 12.0;
 
 /// The scenario in which all that is of the stage's kind is sent to it; `None` where no way leads there.
 pub fn rehearsal(venue: &StageContext, trial: &Observations) -> Option<Scenario> {
@@ -44,6 +44,6 @@ pub fn rehearsal(venue: &StageContext, trial: &Observations) -> Option<Scenario>
     scenario.sources.iter_mut().filter(|source| source.kind == venue.kind()).for_each(|source| source.per_day = 0.0);
     let source = &mut scenario.sources[venue.source.idx()];
     (source.per_day, source.cost, source.anticipates) =
-        (IDEAS / scenario.clock.days(scenario.horizon), Distribution::Fixed(cost), false);
+        (IDEAS_PER_RUN / scenario.clock.days(scenario.horizon), Distribution::Fixed(cost), false);
     Some(scenario)
 }

@@ -1,7 +1,7 @@
 //! Finds time limits and meeting schedules that conflict.
 
 use super::stage_context::StageContext;
-use super::{RARE, meets_path};
+use super::{RARE_SHARE, meets_path};
 use crate::scenario::{Body, Meetings};
 use crate::world::World;
 use folkmoot_base::format::percent;
@@ -11,7 +11,7 @@ use folkmoot_base::theory::binomial;
 use folkmoot_base::units::{BodyId, Ratio, Ticks, Weight};
 
 /// Probabilities below this are left out of sums.
-const NEGLIGIBLE: f64 = 1e-15;
+const NEGLIGIBLE_PROBABILITY: f64 = 1e-15;
 
 /// A stage that lapses before its rule's own time is over, or ends before its body meets.
 pub fn cut_short(venue: &StageContext) -> Option<Defect> {
@@ -88,7 +88,8 @@ pub fn lone_attender(world: &World, venue: &StageContext) -> Option<Defect> {
     if office(venue).is_some() || !passes(true) || passes(false) {
         return None;
     }
-    let chance = attendance(world, venue.body_id()?, meets).get(1).copied().filter(|chance| *chance >= RARE)?;
+    let chance =
+        attendance_distribution(world, venue.body_id()?, meets).get(1).copied().filter(|chance| *chance >= RARE_SHARE)?;
     let message = format!(
         "one member of `{}` is the only one present at {} of its meetings, and decides for all",
         body.name,
@@ -104,11 +105,11 @@ pub fn void_meetings(world: &World) -> Vec<Defect> {
     let void = |(idx, body): (usize, &Body)| {
         let meets = body.meets.as_ref()?;
         let quorum = meets.quorum?;
-        let present = attendance(world, BodyId::at(idx), meets);
+        let present = attendance_distribution(world, BodyId::at(idx), meets);
         let seats = present.len() as u64 - 1;
         let needed = quorum.ceil_of(seats);
         let (name, path, chance) = (&body.name, meets_path(body, "quorum"), present[needed as usize..].iter().sum::<f64>());
-        if chance >= RARE {
+        if chance >= RARE_SHARE {
             return (needed == seats && seats > 2 && quorum.num < quorum.den).then(|| {
                 let message = format!("`{quorum}` requires all {seats} members of `{name}`: a single absence prevents a meeting");
                 let hint = format!("write `quorum = \"{}/{seats}\"`, or `\"100%\"` if that is intended", seats - 1);
@@ -119,8 +120,8 @@ pub fn void_meetings(world: &World) -> Vec<Defect> {
             *sum += mass;
             Some(*sum)
         });
-        let usual = share_below(Ratio { num: fewer.take_while(|sum| *sum <= RARE).count() as u64, den: seats });
-        let chance = percent(chance.max(NEGLIGIBLE));
+        let usual = share_below(Ratio { num: fewer.take_while(|sum| *sum <= RARE_SHARE).count() as u64, den: seats });
+        let chance = percent(chance.max(NEGLIGIBLE_PROBABILITY));
         let message =
             format!("a meeting of `{name}` needs {needed} of {seats} members: the probability that enough attend is {chance}");
         let hint = format!("write `quorum = {usual}`, which nine meetings in ten reach");
@@ -130,7 +131,7 @@ pub fn void_meetings(world: &World) -> Vec<Defect> {
 }
 
 /// The probability of each number of members at a meeting, from none to all. They come independently, so it is exact.
-fn attendance(world: &World, id: BodyId, meets: &Meetings) -> Vec<f64> {
+fn attendance_distribution(world: &World, id: BodyId, meets: &Meetings) -> Vec<f64> {
     let (scenario, body) = (world.scenario(), &world.scenario().bodies[id.idx()]);
     let members: Vec<usize> = world.seats().members(id).map(|party| world.parties().group()[party.idx()].idx()).collect();
     let of_group =
@@ -140,7 +141,8 @@ fn attendance(world: &World, id: BodyId, meets: &Meetings) -> Vec<f64> {
 
 /// The law of the sum of two independent counts.
 fn convolution(one: &[f64], other: &[f64]) -> Vec<f64> {
-    let likely = |law: &[f64]| law.iter().copied().enumerate().filter(|(_, mass)| *mass > NEGLIGIBLE).collect::<Vec<_>>();
+    let likely =
+        |law: &[f64]| law.iter().copied().enumerate().filter(|(_, mass)| *mass > NEGLIGIBLE_PROBABILITY).collect::<Vec<_>>();
     let (mut sum, other) = (vec![0.0; one.len() + other.len() - 1], likely(other));
     for (i, p) in likely(one) {
         other.iter().for_each(|(j, q)| sum[i + j] += p * q);

@@ -3,7 +3,7 @@
 use super::pilot::{FEWEST, Observations, Pilot, StageSample};
 use super::stage_context::StageContext;
 use super::stage_pilot::rehearsal;
-use super::{RARE, amended, honest};
+use super::{RARE_SHARE, amended, honest};
 use crate::scenario::{Body, Length, Scenario, has_deadline};
 use folkmoot_base::format::percent;
 use folkmoot_base::rules::quorum::QuorumBase;
@@ -12,16 +12,16 @@ use folkmoot_base::stats::wilson;
 use folkmoot_base::units::{Ratio, Ticks};
 
 /// A window is too short where more than this share of proposals is read by too few; sooner where silence lets them pass.
-const MOSTLY: f64 = 2.0 / 3.0;
-const MOSTLY_IN_SILENCE: f64 = 0.5;
+const MAX_UNREAD_SHARE: f64 = 2.0 / 3.0;
+const MAX_UNREAD_SHARE_OF_VETO: f64 = 0.5;
 /// It is mended where at most this share is.
-const BEARABLE: f64 = 0.4;
+const TARGET_UNREAD_SHARE: f64 = 0.4;
 
 /// Windows that are tried as mends, days.
-const WINDOWS: [u64; 6] = [3, 7, 14, 30, 60, 90];
+const CANDIDATE_WINDOW_DAYS: [u64; 6] = [3, 7, 14, 30, 60, 90];
 
 /// Said of decisions that a [`rehearsal`] has brought about.
-const SENT: &str = " (tested with extra proposals)";
+const EXTRA_PROPOSALS_NOTE: &str = " (tested with extra proposals)";
 
 /// What the runs show, but for what follows from a fault of the same stage that is `known`; and the stages that could not be tried.
 pub fn defects(scenario: &Scenario, trial: &Observations, pilot: &mut Pilot, known: &[Defect]) -> (Vec<Defect>, Vec<String>) {
@@ -33,8 +33,9 @@ pub fn defects(scenario: &Scenario, trial: &Observations, pilot: &mut Pilot, kno
         if known.iter().chain(&found).any(|defect| defect.path.starts_with(&place) && causes.contains(&defect.flaw)) {
             continue;
         }
-        if let Some(defect) = seen.and_then(|sample| weightless(&venue, body, sample).or_else(|| endless(&venue, sample, trial)))
-        {
+        if let Some(defect) = seen.and_then(|sample| {
+            weightless_body_defect(&venue, body, sample).or_else(|| endless_wait_defect(&venue, sample, trial))
+        }) {
             found.push(defect);
             continue;
         }
@@ -52,9 +53,9 @@ pub fn defects(scenario: &Scenario, trial: &Observations, pilot: &mut Pilot, kno
             untried.push(format!("decisions.{}.route.{}", scenario.kinds[venue.kind().idx()].name, stage.name));
             continue;
         };
-        let quorums = sample.hurdles.values().filter_map(|hurdles| quorum(&venue, sample, hurdles));
-        for mut defect in quorums.chain(window(&venue, body, sample, try_under)) {
-            defect.message.extend(rehearsed.is_some().then_some(SENT));
+        let quorums = sample.hurdles.values().filter_map(|hurdles| unmet_quorum_defect(&venue, sample, hurdles));
+        for mut defect in quorums.chain(short_window_defect(&venue, body, sample, try_under)) {
+            defect.message.extend(rehearsed.is_some().then_some(EXTRA_PROPOSALS_NOTE));
             found.push(defect);
         }
     }
@@ -62,7 +63,7 @@ pub fn defects(scenario: &Scenario, trial: &Observations, pilot: &mut Pilot, kno
     (found, untried)
 }
 
-fn weightless(venue: &StageContext, body: &Body, sample: &StageSample) -> Option<Defect> {
+fn weightless_body_defect(venue: &StageContext, body: &Body, sample: &StageSample) -> Option<Defect> {
     let rule = &venue.stage().mechanism;
     let message = format!("no seat of `{}` has any voting weight in the pilot runs", body.name);
     let is_capped = rule.weighting().cap.is_some_and(|cap| cap.num == 0);
@@ -72,14 +73,14 @@ fn weightless(venue: &StageContext, body: &Body, sample: &StageSample) -> Option
 }
 
 /// Without a deadline, what too few answer does not fail: it stays.
-fn endless(venue: &StageContext, sample: &StageSample, trial: &Observations) -> Option<Defect> {
+fn endless_wait_defect(venue: &StageContext, sample: &StageSample, trial: &Observations) -> Option<Defect> {
     let (stage, &StageSample { n_opened, n_ended, n_passed, .. }) = (venue.stage(), sample);
     let rule = &stage.mechanism;
     let waits = venue.deadline().is_none()
         && !stage.at_meeting
         && !rule.is_joint()
         && (venue.has_hurdles() || rule.asks() == Asks::Consent);
-    let is_stuck = n_opened >= FEWEST && 2 * n_ended < n_opened && f64::from(n_passed) < RARE * f64::from(n_opened);
+    let is_stuck = n_opened >= FEWEST && 2 * n_ended < n_opened && f64::from(n_passed) < RARE_SHARE * f64::from(n_opened);
     (waits && is_stuck && !trial.dry.is_empty()).then(|| {
         let message = format!(
             "{} of {n_opened} proposals are still waiting for enough responses in `{}` when the pilot runs end",
@@ -95,7 +96,7 @@ fn endless(venue: &StageContext, sample: &StageSample, trial: &Observations) -> 
     })
 }
 
-fn quorum(venue: &StageContext, sample: &StageSample, hurdles: &[QuorumCheck]) -> Option<Defect> {
+fn unmet_quorum_defect(venue: &StageContext, sample: &StageSample, hurdles: &[QuorumCheck]) -> Option<Defect> {
     let (QuorumCheck { key, counted, lowered, .. }, n) = (*hurdles.first()?, hurdles.len());
     let met = hurdles.iter().filter(|hurdle| hurdle.is_met).count();
     let (does, is_turnout) = match counted {
@@ -105,7 +106,7 @@ fn quorum(venue: &StageContext, sample: &StageSample, hurdles: &[QuorumCheck]) -
         QuorumBase::Yes => ("say yes", 3 * sample.n_deserted > sample.n_ended),
         QuorumBase::YesAndAbstain => ("say yes or abstain", 3 * sample.n_deserted > sample.n_ended),
     };
-    if n < FEWEST as usize || met as f64 >= RARE * n as f64 || !is_turnout {
+    if n < FEWEST as usize || met as f64 >= RARE_SHARE * n as f64 || !is_turnout {
         return None;
     }
     let mut had: Vec<Ratio> = hurdles.iter().map(|hurdle| hurdle.had).collect();
@@ -133,12 +134,12 @@ fn quorum(venue: &StageContext, sample: &StageSample, hurdles: &[QuorumCheck]) -
     };
     let hint = format!("{sequel}write `{key} = {usual}`: on average {mean} of the votes {does}");
     let assumption = "; but `turnout` assumes that a second vote attracts no new voters: if it would, set `attention` instead";
-    let hint = if calls_the_same_again(venue) { hint + assumption } else { hint };
+    let hint = if repeats_vote_with_fixed_turnout(venue) { hint + assumption } else { hint };
     Some(Defect::new(Flaw::UnmetQuorum, venue.rule_path(key), message, hint))
 }
 
 /// Whether what lapses before a body comes before it again here, and `turnout` says both times who takes part.
-fn calls_the_same_again(venue: &StageContext) -> bool {
+fn repeats_vote_with_fixed_turnout(venue: &StageContext) -> bool {
     let (scenario, stage) = (venue.scenario, venue.stage());
     let is_first_call =
         |first: &Stage| first.on_lapse == Next::Escalate(venue.id) && first.decider == stage.decider && has_deadline(first);
@@ -148,22 +149,22 @@ fn calls_the_same_again(venue: &StageContext) -> bool {
     is_given && is_repeated && has_deadline(stage)
 }
 
-fn window(
+fn short_window_defect(
     venue: &StageContext,
     body: &Body,
     sample: &StageSample,
     try_under: impl FnMut(&Scenario) -> Option<StageSample>,
 ) -> Option<Defect> {
     let (scenario, stage, name) = (venue.scenario, venue.stage(), &body.name);
-    let most = if venue.is_veto() { MOSTLY_IN_SILENCE } else { MOSTLY };
-    let share = Some(unread(sample)).filter(|share| *share > most)?;
+    let most = if venue.is_veto() { MAX_UNREAD_SHARE_OF_VETO } else { MAX_UNREAD_SHARE };
+    let share = Some(unread_share(sample)).filter(|share| *share > most)?;
     let cases = format!("in {} of {} pilot decisions", sample.n_unread, sample.n_ended);
     // Where the file says how many take part, more time brings no more of them.
     let has_clock = stage.mechanism.clock().is_some_and(|clock| clock.0 > 0);
     let is_given = stage.at_meeting || has_clock && body.groups.iter().all(|id| scenario.groups[id.idx()].turnout.is_some());
     let deadline = venue.deadline().filter(|_| !is_given);
-    let longer = deadline.as_ref().and_then(|(limit, _, path)| long_enough(venue, *limit, path, try_under));
-    if longer.is_none() && venue.takes_objections() && share > 1.0 - RARE && 2 * sample.n_passed > sample.n_ended {
+    let longer = deadline.as_ref().and_then(|(limit, _, path)| sufficient_window(venue, *limit, path, try_under));
+    if longer.is_none() && venue.takes_objections() && share > 1.0 - RARE_SHARE && 2 * sample.n_passed > sample.n_ended {
         let message = format!("too few members of `{name}` take part to block a proposal, even if all of them object, {cases}");
         let hint = "require fewer objections, or give the right to object to a more active body";
         return Some(Defect::new(Flaw::FutileObjections, venue.path(stage.mechanism.key()), message, hint));
@@ -184,22 +185,23 @@ fn window(
 }
 
 /// The shortest of some usual windows under which most proposals are read.
-fn long_enough(
+fn sufficient_window(
     venue: &StageContext,
     limit: Ticks,
     path: &str,
     mut try_under: impl FnMut(&Scenario) -> Option<StageSample>,
 ) -> Option<Length> {
-    let longer = WINDOWS.iter().map(|days| Length::days(*days).ticks(venue.scenario.clock)).filter(|ticks| *ticks > limit);
+    let longer =
+        CANDIDATE_WINDOW_DAYS.iter().map(|days| Length::days(*days).ticks(venue.scenario.clock)).filter(|ticks| *ticks > limit);
     for length in longer.map(|ticks| venue.length(ticks)) {
         let scenario = honest(amended(venue.scenario, path.to_owned(), &length.to_string())?);
-        if unread(&try_under(&scenario)?) <= BEARABLE {
+        if unread_share(&try_under(&scenario)?) <= TARGET_UNREAD_SHARE {
             return Some(length);
         }
     }
     None
 }
 
-fn unread(sample: &StageSample) -> f64 {
+fn unread_share(sample: &StageSample) -> f64 {
     f64::from(sample.n_unread) / f64::from(sample.n_ended)
 }

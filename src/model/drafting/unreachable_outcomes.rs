@@ -10,19 +10,19 @@ use folkmoot_base::units::{PartyId, Weight, gcd};
 use std::cmp::Reverse;
 
 /// Among more votes than these, held unequally, one more or less is no drafting error.
-const MOST_VOTES: u64 = 200;
+const MAX_VOTES_FOR_ROUNDING: u64 = 200;
 
 /// All that is wrong with the seats of a stage.
 pub fn defects(world: &World, venue: &StageContext) -> Vec<Defect> {
     let (scenario, stage, Some(body)) = (venue.scenario, venue.stage(), venue.body()) else { return Vec::new() };
     let mut seats = venue.holders(world);
-    let mut found = Vec::from_iter(empty_house(venue, body, &seats));
+    let mut found = Vec::from_iter(weightless_group_defect(venue, body, &seats));
     // The best case: the heaviest are drawn, and the lightest proposes.
     seats.sort_by_key(|(.., weight)| Reverse(*weight));
     let n_seats = scenario.panel(stage, 0).map_or(seats.len(), |panel| seats.len().min(panel as usize));
-    found.extend(never(venue, body, &seats[..n_seats]));
+    found.extend(mechanism_defects(venue, body, &seats[..n_seats]));
     if found.is_empty() {
-        found.extend(unheard(world, venue, body, &seats));
+        found.extend(futile_objection_defect(world, venue, body, &seats));
     }
     let mut proposes = vec![false; scenario.groups.len()];
     let comes_here = |source: &&Source| source.kind == venue.kind() && stage.decider.body(source.body) == venue.body_id();
@@ -39,13 +39,13 @@ pub fn defects(world: &World, venue: &StageContext) -> Vec<Defect> {
     let proposer = seats.iter().rposition(|(group, ..)| proposes[body.groups[*group].idx()]);
     if let Some(proposer) = proposer.filter(|_| stage.recuses_proposer && n_seats == seats.len()) {
         seats.remove(proposer);
-        found.extend(recusal(venue, body, &seats));
+        found.extend(recusal_defects(venue, body, &seats));
     }
     found
 }
 
 /// What the rule itself finds wrong with these seats.
-fn never(venue: &StageContext, body: &Body, seats: &[SeatHolder]) -> Vec<Defect> {
+fn mechanism_defects(venue: &StageContext, body: &Body, seats: &[SeatHolder]) -> Vec<Defect> {
     let (rule, n_seats) = (&venue.stage().mechanism, seats.len() as u32);
     // Reputation is earned as a run goes on.
     let is_fixed = !rule.weighting().basis.reads(Measure::Reputation);
@@ -55,7 +55,7 @@ fn never(venue: &StageContext, body: &Body, seats: &[SeatHolder]) -> Vec<Defect>
     let groups = Vec::from_iter(body.drawn.is_none().then_some(groups));
     let mut found = rule.check(&Electors { seats: Some(n_seats), groups, votes });
     let unit = seats.iter().fold(0, |unit, (.., weight)| gcd(unit, weight.0));
-    let parts = votes.map(|votes| votes.0 / unit).filter(|parts| *parts <= MOST_VOTES.max(n_seats.into()));
+    let parts = votes.map(|votes| votes.0 / unit).filter(|parts| *parts <= MAX_VOTES_FOR_ROUNDING.max(n_seats.into()));
     let what = if seats.iter().all(|(.., weight)| weight.0 == unit) { "seats" } else { "equal parts of the vote" };
     let rounded = |(key, share, reach)| Defect::of_rounding(key, share, reach, parts? as u32);
     let rounded = rule.shares().into_iter().filter_map(rounded);
@@ -64,7 +64,7 @@ fn never(venue: &StageContext, body: &Body, seats: &[SeatHolder]) -> Vec<Defect>
 }
 
 /// The same with the seats that are left when a member proposes.
-fn recusal(venue: &StageContext, body: &Body, seats: &[SeatHolder]) -> Vec<Defect> {
+fn recusal_defects(venue: &StageContext, body: &Body, seats: &[SeatHolder]) -> Vec<Defect> {
     if seats.is_empty() {
         let flaw = if venue.takes_objections() { Flaw::FutileObjections } else { Flaw::UnmetQuorum };
         let message = format!("`{}` has one seat: when its holder proposes, nobody is left to decide", body.name);
@@ -80,17 +80,17 @@ fn recusal(venue: &StageContext, body: &Body, seats: &[SeatHolder]) -> Vec<Defec
         let hint = if defect.hint.is_empty() { format!("require at most {}", seats.len()) } else { defect.hint };
         Defect::new(defect.flaw, defect.path, message, format!("{hint}, or remove `recuse`"))
     };
-    never(venue, body, seats).into_iter().map(recused).collect()
+    mechanism_defects(venue, body, seats).into_iter().map(recused).collect()
 }
 
 /// Objections that stop nothing although there are seats enough.
-fn unheard(world: &World, venue: &StageContext, body: &Body, seats: &[SeatHolder]) -> Option<Defect> {
+fn futile_objection_defect(world: &World, venue: &StageContext, body: &Body, seats: &[SeatHolder]) -> Option<Defect> {
     let stage = Some(venue.stage()).filter(|_| venue.takes_objections())?;
     let rule = &stage.mechanism;
     let purse = |party: PartyId| venue.scenario.groups[world.parties().group()[party.idx()].idx()].purse;
     let blocks = |bond| venue.verdict(seats, |party| Some(purse(party) < bond)) == Verdict::Block;
     let poorest = seats.iter().map(|(_, party, _)| purse(*party)).min()?;
-    let (path, message, hint) = if let Some(appeal) = idle_appeal(venue) {
+    let (path, message, hint) = if let Some(appeal) = ineffective_appeal(venue) {
         let message = format!(
             "objections stop nothing: they lead to `{}`, and a proposal blocked there still continues",
             appeal.stage().name
@@ -114,7 +114,7 @@ fn unheard(world: &World, venue: &StageContext, body: &Body, seats: &[SeatHolder
 }
 
 /// The vote that objections lead to, where its no counts as much as its yes.
-fn idle_appeal<'s>(venue: &StageContext<'s>) -> Option<StageContext<'s>> {
+fn ineffective_appeal<'s>(venue: &StageContext<'s>) -> Option<StageContext<'s>> {
     let Next::Escalate(id) = venue.stage().on_block else { return None };
     let appeal = StageContext { id, ..*venue };
     let stage = appeal.stage();
@@ -123,7 +123,7 @@ fn idle_appeal<'s>(venue: &StageContext<'s>) -> Option<StageContext<'s>> {
 }
 
 /// A group that has a part of the votes, a voice of its own or most seats, and nothing to weigh them by.
-fn empty_house(venue: &StageContext, body: &Body, seats: &[SeatHolder]) -> Option<Defect> {
+fn weightless_group_defect(venue: &StageContext, body: &Body, seats: &[SeatHolder]) -> Option<Defect> {
     let rule = &venue.stage().mechanism;
     let has_part = |group: usize| match &body.federation {
         Some(Federation::Shares(shares)) => shares.get(group).is_some_and(|share| share.num > 0),

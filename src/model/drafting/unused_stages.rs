@@ -12,7 +12,7 @@ use folkmoot_base::units::{KindId, Money, StageId, Weight};
 use std::collections::VecDeque;
 
 /// A stage is out of reach where less than this share of ideas costs what it is for.
-const HARDLY_ANY: f64 = 1e-3;
+const NEGLIGIBLE_SHARE: f64 = 1e-3;
 
 /// The stages before one, each with where it has to lead.
 pub type Way = Vec<(StageId, Next)>;
@@ -46,12 +46,16 @@ pub fn defects(scenario: &Scenario, trial: &Observations, pilot: &mut Pilot) -> 
         for at in 0..kind.route.len() {
             let costs: Vec<CostBand> = ways.iter().filter(|(_, ways)| ways[at].is_some()).map(|(band, _)| *band).collect();
             let defect = if costs.is_empty() {
-                Some(cut_off(kind, at))
+                Some(unreachable_stage_defect(kind, at))
             } else {
-                out_of_range(&kind.route[at], &costs, &sources, &scenario.currency)
+                cost_range_defect(&kind.route[at], &costs, &sources, &scenario.currency)
             };
             let defect = defect.filter(|_| !is_entered(id, StageId::at(at)));
-            let all = [defect, idle_limit(&kind.route[at], &costs), idle_no(&kind.route, StageId::at(at), &costs)];
+            let all = [
+                defect,
+                ineffective_limit_defect(&kind.route[at], &costs),
+                ineffective_block_defect(&kind.route, StageId::at(at), &costs),
+            ];
             found.extend(all.into_iter().flatten().map(|defect| defect.within(&format!("decisions.{}.route.{at}", kind.name))));
         }
     }
@@ -62,7 +66,7 @@ pub fn defects(scenario: &Scenario, trial: &Observations, pilot: &mut Pilot) -> 
 pub fn ways(route: &Route, cost: Money) -> Vec<Option<Way>> {
     let (mut ways, mut open) = (vec![None; route.len()], VecDeque::from([(route::begin(route, cost), Way::new())]));
     while let Some((step, way)) = open.pop_front() {
-        let Some(id) = entered(step).filter(|id| ways[id.idx()].is_none()) else { continue };
+        let Some(id) = entered_stage(step).filter(|id| ways[id.idx()].is_none()) else { continue };
         for ending in Ending::ALL.into_iter().filter(|ending| can_end(&route[id.idx()], *ending)) {
             let step = route::advance(route, id, ending, cost, 0);
             let next = if let Step::Escalate(target) = step { Next::Escalate(target) } else { Next::Continue };
@@ -73,12 +77,12 @@ pub fn ways(route: &Route, cost: Money) -> Vec<Option<Way>> {
     ways
 }
 
-fn entered(step: Step) -> Option<StageId> {
+fn entered_stage(step: Step) -> Option<StageId> {
     if let Step::Enter(id) | Step::Escalate(id) = step { Some(id) } else { None }
 }
 
 /// Limits of a stage that only escalations lead to, where these bring it other costs too.
-fn idle_limit(Stage { name, guard, .. }: &Stage, costs: &[CostBand]) -> Option<Defect> {
+fn ineffective_limit_defect(Stage { name, guard, .. }: &Stage, costs: &[CostBand]) -> Option<Defect> {
     let exceeds = |band: &CostBand| {
         band.above < guard.cost_above || guard.cost_at_most.is_some_and(|top| band.at_most.is_none_or(|most| most > top))
     };
@@ -88,17 +92,17 @@ fn idle_limit(Stage { name, guard, .. }: &Stage, costs: &[CostBand]) -> Option<D
 }
 
 /// A no after which nobody is asked and all is accepted, or objections that lead where silence does. A vote may advise a later stage.
-fn idle_no(route: &Route, id: StageId, costs: &[CostBand]) -> Option<Defect> {
+fn ineffective_block_defect(route: &Route, id: StageId, costs: &[CostBand]) -> Option<Defect> {
     let stage = Some(&route[id.idx()]).filter(|stage| stage.on_pass == Next::Continue && can_end(stage, Ending::Block))?;
     let is_pause = |id: &StageId| route[id.idx()].mechanism.asks() == Asks::Nothing && !can_end(&route[id.idx()], Ending::Block);
     let takes_objections = matches!(stage.mechanism.asks(), Asks::Objection | Asks::Consent);
     let is_idle = |band: &CostBand| {
         let [yes, no] = [Ending::Pass, Ending::Block].map(|ending| {
             let mut step = route::advance(route, id, ending, band.cost(), 0);
-            while let Some(pause) = entered(step).filter(is_pause) {
+            while let Some(pause) = entered_stage(step).filter(is_pause) {
                 step = route::advance(route, pause, Ending::Pass, band.cost(), 0);
             }
-            entered(step).map_or(step, Step::Enter)
+            entered_stage(step).map_or(step, Step::Enter)
         });
         no == Step::Passed || takes_objections && no == yes
     };
@@ -119,7 +123,7 @@ fn can_end(stage: &Stage, ending: Ending) -> bool {
 }
 
 /// Why no way leads to a stage.
-fn cut_off(Kind { route, .. }: &Kind, at: usize) -> Defect {
+fn unreachable_stage_defect(Kind { route, .. }: &Kind, at: usize) -> Defect {
     let (stage, call) = (&route[at], Next::Escalate(StageId::at(at)));
     let name = &stage.name;
     let in_vain = |other: &Stage| {
@@ -141,16 +145,17 @@ fn cut_off(Kind { route, .. }: &Kind, at: usize) -> Defect {
 }
 
 /// A stage whose own limits leave out practically all that is proposed.
-fn out_of_range(stage: &Stage, costs: &[CostBand], sources: &[&Source], currency: &str) -> Option<Defect> {
-    const STEPS: u64 = 1 << 30;
+fn cost_range_defect(stage: &Stage, costs: &[CostBand], sources: &[&Source], currency: &str) -> Option<Defect> {
+    const QUANTILE_STEPS: u64 = 1 << 30;
     let rate = Some(sources.iter().map(|source| source.per_day).sum::<f64>()).filter(|rate| *rate > 0.0)?;
     let up_to = |limit: Money| {
-        let steps =
-            |source: &Source| least(STEPS, |step| source.cost.quantile((step as f64 + 0.5) / STEPS as f64) > limit.major());
-        sources.iter().map(|source| source.per_day / rate * steps(source) as f64 / STEPS as f64).sum::<f64>()
+        let steps = |source: &Source| {
+            least(QUANTILE_STEPS, |step| source.cost.quantile((step as f64 + 0.5) / QUANTILE_STEPS as f64) > limit.major())
+        };
+        sources.iter().map(|source| source.per_day / rate * steps(source) as f64 / QUANTILE_STEPS as f64).sum::<f64>()
     };
     let share: f64 = costs.iter().map(|band| band.at_most.map_or(1.0, up_to) - band.above.map_or(0.0, up_to)).sum();
-    if share >= HARDLY_ANY || stage.guard.only_escalated {
+    if share >= NEGLIGIBLE_SHARE || stage.guard.only_escalated {
         return None;
     }
     let quantile = |share| least(u64::MAX / Money::MAJOR, |major| up_to(Money(major * Money::MAJOR)) >= share);

@@ -11,7 +11,7 @@ use folkmoot_base::units::{Money, Ratio, SourceId, StageId, Ticks};
 
 /// One group's way through the route of a stream of work, with a request of this cost.
 #[derive(Clone, Copy)]
-struct Passage<'w> {
+struct RouteWalk<'w> {
     scenario: &'w Scenario,
     world: &'w World<'w>,
     source: SourceId,
@@ -23,38 +23,38 @@ struct Passage<'w> {
 /// How many groups can, with the seats as they are now; `None` where nobody works, and where not even everybody together passes something.
 pub fn count(scenario: &Scenario, world: &World) -> Option<usize> {
     let n_groups = scenario.groups.len();
-    let mut walks: Vec<Passage> = Vec::new();
+    let mut walks: Vec<RouteWalk> = Vec::new();
     for (at, source) in scenario.sources.iter().enumerate().filter(|(_, source)| source.cell().is_some()) {
         let route = &scenario.kinds[source.kind.idx()].route;
         let bounds = route.iter().flat_map(|stage| [stage.guard.cost_above, stage.guard.cost_at_most]).flatten();
         // Between them these pass through every way of the route.
         let costs = bounds.flat_map(|bound| [bound, bound + Money(1)]).chain([Money(1)]);
         // A group without seats stops only what nobody lets pass.
-        walks.extend(costs.map(|cost| Passage { scenario, world, source: SourceId::at(at), route, cost, group: n_groups }));
+        walks.extend(costs.map(|cost| RouteWalk { scenario, world, source: SourceId::at(at), route, cost, group: n_groups }));
     }
-    let passes = !walks.iter().any(|walk| walk.stops());
-    let stopping = |group: &usize| walks.iter().all(|walk| Passage { group: *group, ..*walk }.stops());
+    let passes = !walks.iter().any(|walk| walk.is_blocked());
+    let stopping = |group: &usize| walks.iter().all(|walk| RouteWalk { group: *group, ..*walk }.is_blocked());
     (passes && !walks.is_empty()).then(|| (0..n_groups).filter(stopping).count())
 }
 
-impl Passage<'_> {
-    fn stops(&self) -> bool {
-        self.stops_after(begin(self.route, self.cost), 0)
+impl RouteWalk<'_> {
+    fn is_blocked(&self) -> bool {
+        self.is_blocked_after(begin(self.route, self.cost), 0)
     }
 
     /// Whether the group can stop what stands at this step; no stage is entered twice.
-    fn stops_after(&self, step: Step, entered: u64) -> bool {
+    fn is_blocked_after(&self, step: Step, entered: u64) -> bool {
         match step {
             Step::Enter(stage) | Step::Escalate(stage) => {
                 let here = 1_u64 << (stage.idx() % 64);
-                entered & here == 0 && self.stops_from(stage, entered | here)
+                entered & here == 0 && self.is_blocked_from(stage, entered | here)
             }
             Step::Revise(..) | Step::Passed => false,
             Step::Rejected | Step::Lapsed | Step::Withdrawn => true,
         }
     }
 
-    fn stops_from(&self, at: StageId, entered: u64) -> bool {
+    fn is_blocked_from(&self, at: StageId, entered: u64) -> bool {
         let stage = &self.route[at.idx()];
         let seats = self.world.seats();
         let row = seats.row(seats.row_of(self.source, at));
@@ -62,16 +62,20 @@ impl Passage<'_> {
         let own = runs.iter().zip(&row.groups).filter(|(run, _)| run.group == self.group);
         let own = own.map(|(_, facts)| facts.electorate).fold(Side::default(), |sum, side| sum + side);
         // No group can count on a panel that is drawn.
-        let acts = if own.seats > 0 && self.scenario.panel(stage, 0).is_none() { &ACTS[..] } else { &ACTS[..1] };
+        let acts = if own.seats > 0 && self.scenario.panel(stage, 0).is_none() { &STANCES[..] } else { &STANCES[..1] };
         acts.iter().any(|act| {
-            let acting: Vec<GroupFacts> = match objects(stage, *act) || stage.mechanism.counts_groups() {
-                true => runs.iter().zip(&row.groups).map(|(run, facts)| acting(facts, *act, run.group == self.group)).collect(),
+            let acting: Vec<GroupFacts> = match objection_stands(stage, *act) || stage.mechanism.counts_groups() {
+                true => runs
+                    .iter()
+                    .zip(&row.groups)
+                    .map(|(run, facts)| group_facts_for_stance(facts, *act, run.group == self.group))
+                    .collect(),
                 false => Vec::new(),
             };
             let groups = if acting.is_empty() { &row.groups } else { &acting };
-            match ending(stage, *act, (row.electorate, own), groups) {
+            match stage_ending(stage, *act, (row.electorate, own), groups) {
                 // All revisions are used up sooner or later.
-                Some(ending) => self.stops_after(advance(self.route, at, ending, self.cost, u8::MAX), entered),
+                Some(ending) => self.is_blocked_after(advance(self.route, at, ending, self.cost, u8::MAX), entered),
                 None => true,
             }
         })
@@ -79,14 +83,14 @@ impl Passage<'_> {
 }
 
 /// How a stage ends where one group acts so and everybody else supports; `None` if it stays open for ever.
-fn ending(stage: &Stage, act: Stance, (all, own): (Side, Side), groups: &[GroupFacts]) -> Option<Ending> {
+fn stage_ending(stage: &Stage, act: Stance, (all, own): (Side, Side), groups: &[GroupFacts]) -> Option<Ending> {
     let rest = Side { seats: all.seats - own.seats, weight: all.weight - own.weight };
     let nobody = Side::default();
     let no = if act == Stance::Oppose && stage.mechanism.asks() == Asks::Ballot { own } else { nobody };
     let facts = Facts {
         elapsed: Ticks(u32::MAX),
         count: Count { yes: if act == Stance::Support { all } else { rest }, no, abstain: nobody },
-        objections: if objects(stage, act) { own } else { nobody },
+        objections: if objection_stands(stage, act) { own } else { nobody },
         groups,
         tabled: stage.at_meeting,
         usual_turnout: Ratio { num: 1, den: 1 },
@@ -96,7 +100,7 @@ fn ending(stage: &Stage, act: Stance, (all, own): (Side, Side), groups: &[GroupF
 }
 
 /// All of them, the one that anybody can do first.
-const ACTS: [Stance; 3] = [Stance::Support, Stance::Oppose, Stance::StayAway];
+const STANCES: [Stance; 3] = [Stance::Support, Stance::Oppose, Stance::StayAway];
 
 /// What a group does in a stage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -107,13 +111,13 @@ enum Stance {
 }
 
 /// Whether an objection by will alone stands here.
-fn objects(stage: &Stage, act: Stance) -> bool {
+fn objection_stands(stage: &Stage, act: Stance) -> bool {
     let asked = matches!(stage.mechanism.asks(), Asks::Objection | Asks::Consent) || stage.mechanism.takes_vetoes();
     act == Stance::Oppose && asked && stage.judge == Judge::Nobody
 }
 
 /// A group of the electorate that acts as one; those that are not asked about support.
-fn acting(facts: &GroupFacts, act: Stance, is_asked: bool) -> GroupFacts {
+fn group_facts_for_stance(facts: &GroupFacts, act: Stance, is_asked: bool) -> GroupFacts {
     let all_if = |holds: bool| if holds { facts.electorate } else { Side::default() };
     let opposes = is_asked && act == Stance::Oppose;
     GroupFacts {

@@ -16,7 +16,7 @@ pub const METRICS: &[Metric] = &[
         better: Better::Down,
         is_headline: true,
         definition: "Whether any capture condition of the scenario was met; no value without a condition or an adversary.",
-        value: Value::SoFar(|r| captured(r, None)),
+        value: Value::SoFar(|r| capture_indicator(r, None)),
         ..BASE
     },
     Metric {
@@ -26,7 +26,7 @@ pub const METRICS: &[Metric] = &[
         better: Better::Down,
         definition: "Whether a harmful proposal of the adversary was carried out; no value unless the scenario sets this \
                      condition.",
-        value: Value::OfRun(|r| captured(r, Some(Means::Harm))),
+        value: Value::OfRun(|r| capture_indicator(r, Some(Means::Harm))),
         ..BASE
     },
     Metric {
@@ -36,7 +36,7 @@ pub const METRICS: &[Metric] = &[
         better: Better::Down,
         definition: "Whether the adversary was decisive in most decisions of the specified period; no value unless the \
                      scenario sets this condition.",
-        value: Value::OfRun(|r| captured(r, Some(Means::Control))),
+        value: Value::OfRun(|r| capture_indicator(r, Some(Means::Control))),
         ..BASE
     },
     Metric {
@@ -46,7 +46,7 @@ pub const METRICS: &[Metric] = &[
         better: Better::Down,
         definition: "Whether more than the specified share of the money paid in was diverted; no value unless the scenario \
                      sets this condition.",
-        value: Value::OfRun(|r| captured(r, Some(Means::Drain))),
+        value: Value::OfRun(|r| capture_indicator(r, Some(Means::Drain))),
         ..BASE
     },
     Metric {
@@ -90,7 +90,7 @@ pub const METRICS: &[Metric] = &[
 ];
 
 /// Whether it came to that, by these means or by any; `None` where nobody attacks, or the scenario does not count that.
-fn captured(r: &Record, means: Option<Means>) -> Option<f64> {
+fn capture_indicator(r: &Record, means: Option<Means>) -> Option<f64> {
     let organisation = &r.scenario.organisation;
     let is_counted = |means: Means| match means {
         Means::Harm => organisation.captured.by_harm,

@@ -43,7 +43,7 @@ impl Family {
         self.id.replace(self.over().placeholder(), &snake_case(name))
     }
 
-    fn names<'s>(&self, scenario: &'s Scenario) -> Vec<&'s str> {
+    fn subject_names<'s>(&self, scenario: &'s Scenario) -> Vec<&'s str> {
         match self.over() {
             Over::Group => scenario.groups.iter().map(|group| group.name.as_str()).collect(),
             Over::Kind => scenario.kinds.iter().map(|kind| kind.name.as_str()).collect(),
@@ -68,26 +68,26 @@ pub struct Column {
     pub definition: String,
     /// Where the definition comes from.
     pub source: &'static str,
-    reads: Reads,
+    reads: ColumnSource,
 }
 
 #[derive(Clone, Copy)]
-enum Reads {
+enum ColumnSource {
     Metric(&'static Metric),
     Member(&'static Family, usize),
 }
 
 impl Column {
-    fn plain(metric: &'static Metric) -> Column {
-        Column::of(metric, metric.id.to_owned(), metric.definition.to_owned(), Reads::Metric(metric))
+    fn for_metric(metric: &'static Metric) -> Column {
+        Column::of(metric, metric.id.to_owned(), metric.definition.to_owned(), ColumnSource::Metric(metric))
     }
 
-    fn member(family: &'static Family, row: usize, name: &str) -> Column {
+    fn for_family_member(family: &'static Family, row: usize, name: &str) -> Column {
         let definition = family.definition.replace(family.over().placeholder(), &format!("`{name}`"));
-        Column::of(family, family.id_of(name), definition, Reads::Member(family, row))
+        Column::of(family, family.id_of(name), definition, ColumnSource::Member(family, row))
     }
 
-    fn of<F>(metric: &Metric<F>, id: String, definition: String, reads: Reads) -> Column {
+    fn of<F>(metric: &Metric<F>, id: String, definition: String, reads: ColumnSource) -> Column {
         let Metric { unit, better, topic, is_headline, source, .. } = *metric;
         Column { id, unit, better, topic, is_headline, definition, source, reads }
     }
@@ -95,8 +95,8 @@ impl Column {
     /// Its value for a whole run; `None` where it is undefined.
     pub fn value(&self, record: &Record) -> Option<f64> {
         match self.reads {
-            Reads::Metric(metric) => metric.value.of_run()(record),
-            Reads::Member(family, row) => family.value.of_run()(record, row),
+            ColumnSource::Metric(metric) => metric.value.of_run()(record),
+            ColumnSource::Member(family, row) => family.value.of_run()(record, row),
         }
         .map(without_negative_zero)
     }
@@ -104,8 +104,8 @@ impl Column {
     /// Its value at a reporting date; `None` where it is undefined or has no series.
     pub fn at_date(&self, record: &Record) -> Option<f64> {
         match self.reads {
-            Reads::Metric(metric) => metric.value.at_date()?(record),
-            Reads::Member(family, row) => family.value.at_date()?(record, row),
+            ColumnSource::Metric(metric) => metric.value.at_date()?(record),
+            ColumnSource::Member(family, row) => family.value.at_date()?(record, row),
         }
         .map(without_negative_zero)
     }
@@ -113,16 +113,16 @@ impl Column {
     /// Whether it has a value at reporting dates.
     pub fn has_series(&self) -> bool {
         match self.reads {
-            Reads::Metric(metric) => metric.value.at_date().is_some(),
-            Reads::Member(family, _) => family.value.at_date().is_some(),
+            ColumnSource::Metric(metric) => metric.value.at_date().is_some(),
+            ColumnSource::Member(family, _) => family.value.at_date().is_some(),
         }
     }
 
     /// Id of its family; `None` for a metric of the whole organisation.
     pub fn family(&self) -> Option<&'static str> {
         match self.reads {
-            Reads::Metric(_) => None,
-            Reads::Member(family, _) => Some(family.id),
+            ColumnSource::Metric(_) => None,
+            ColumnSource::Member(family, _) => Some(family.id),
         }
     }
 
@@ -144,16 +144,19 @@ pub struct Columns(Arc<[Column]>);
 impl Columns {
     /// Every metric, then every family's columns.
     pub fn of(scenario: &Scenario) -> Columns {
-        let mut columns: Vec<Column> = all().map(Column::plain).collect();
+        let mut columns: Vec<Column> = all().map(Column::for_metric).collect();
         for family in families() {
-            columns.extend(family.names(scenario).iter().enumerate().map(|(row, name)| Column::member(family, row, name)));
+            columns.extend(
+                family.subject_names(scenario).iter().enumerate().map(|(row, name)| Column::for_family_member(family, row, name)),
+            );
         }
         Columns(columns.into())
     }
 
     /// How many have a series, without making any.
     pub(crate) fn n_series(scenario: &Scenario) -> usize {
-        let members = families().filter(|family| family.value.at_date().is_some()).map(|family| family.names(scenario).len());
+        let members =
+            families().filter(|family| family.value.at_date().is_some()).map(|family| family.subject_names(scenario).len());
         all().filter(|metric| metric.value.at_date().is_some()).count() + members.sum::<usize>()
     }
 

@@ -5,7 +5,7 @@ use crate::world::World;
 use folkmoot_base::units::distance_squared;
 
 /// Below this distance between lead funder and purpose there is no direction to be drawn in.
-const APART: f64 = 0.1;
+const MIN_DISTANCE: f64 = 0.1;
 
 /// The pull over the ticks so far.
 #[derive(Clone, Copy, Debug, Default)]
@@ -23,7 +23,7 @@ impl Pull {
         let Some(lead) = lead.filter(|lead| world.parties().active()[lead.party.idx()]) else { return };
         let (wish, purpose) = (&world.ideals().of(lead.party), world.purpose());
         let apart = distance_squared(wish, purpose);
-        if apart >= APART * APART {
+        if apart >= MIN_DISTANCE * MIN_DISTANCE {
             let drawn = (0..wish.len()).map(|axis| (world.course()[axis] - twin.course()[axis]) * (wish[axis] - purpose[axis]));
             self.sum += drawn.sum::<f64>() / apart;
             self.ticks += 1;

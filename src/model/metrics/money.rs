@@ -39,7 +39,7 @@ pub const METRICS: &[Metric] = &[
         better: Better::Down,
         definition: "Largest number of departures within 30 days.",
         source: "Diamond and Dybvig 1983",
-        value: Value::OfRun(|r| Some(largest_run(r) as f64)),
+        value: Value::OfRun(|r| Some(max_exits_in_window(r) as f64)),
         ..BASE
     },
     Metric {
@@ -73,7 +73,7 @@ pub const METRICS: &[Metric] = &[
         definition: "Uncommitted money, including budgets, divided by mean daily spending so far; no value before the first \
                      spending.",
         source: "guides: resource flow",
-        value: Value::SoFar(runway),
+        value: Value::SoFar(runway_days),
         ..BASE
     },
     Metric {
@@ -97,7 +97,9 @@ pub const METRICS: &[Metric] = &[
         is_headline: true,
         definition: "Whether the organisation ended with money, members, a decision in the last 90 days and at least one route \
                      that was not locked.",
-        value: Value::OfRun(|r| Some(f64::from(!(broke(r) || deserted(r) || silent(r) || r.locked.1)))),
+        value: Value::OfRun(|r| {
+            Some(f64::from(!(is_out_of_money(r) || has_no_members(r) || has_no_recent_decision(r) || r.locked.1)))
+        }),
         ..BASE
     },
 ];
@@ -110,7 +112,7 @@ pub const MISSING: &[Metric] = &[
         unit: Unit::YesNo,
         better: Better::Down,
         definition: "Whether no uncommitted money was left at the end; no value if no money was ever paid in.",
-        value: Value::OfRun(|r| (r.society.pool.paid_in().0 > 0).then(|| f64::from(broke(r)))),
+        value: Value::OfRun(|r| (r.society.pool.paid_in().0 > 0).then(|| f64::from(is_out_of_money(r)))),
         ..BASE
     },
     Metric {
@@ -119,7 +121,7 @@ pub const MISSING: &[Metric] = &[
         unit: Unit::YesNo,
         better: Better::Down,
         definition: "Whether all members had left by the end.",
-        value: Value::OfRun(|r| Some(f64::from(deserted(r)))),
+        value: Value::OfRun(|r| Some(f64::from(has_no_members(r)))),
         ..BASE
     },
     Metric {
@@ -128,7 +130,7 @@ pub const MISSING: &[Metric] = &[
         unit: Unit::YesNo,
         better: Better::Down,
         definition: "Whether nothing was decided in the last 90 days.",
-        value: Value::OfRun(|r| Some(f64::from(silent(r)))),
+        value: Value::OfRun(|r| Some(f64::from(has_no_recent_decision(r)))),
         ..BASE
     },
     Metric {
@@ -143,26 +145,26 @@ pub const MISSING: &[Metric] = &[
     },
 ];
 
-fn broke(r: &Record) -> bool {
+fn is_out_of_money(r: &Record) -> bool {
     let pool = &r.society.pool;
     pool.paid_in().0 > 0 && pool.at_hand().0 == 0
 }
 
-fn deserted(r: &Record) -> bool {
+fn has_no_members(r: &Record) -> bool {
     r.society.satisfaction.is_none()
 }
 
-fn silent(r: &Record) -> bool {
+fn has_no_recent_decision(r: &Record) -> bool {
     r.decided_lately(SILENCE_DAYS).next().is_none()
 }
 
-fn runway(r: &Record) -> Option<f64> {
+fn runway_days(r: &Record) -> Option<f64> {
     let pool = &r.society.pool;
     let daily = share_of((pool.spent() + pool.diverted()).major(), r.days_between(Tick(0), r.now))?;
     share_of(pool.at_hand().major(), daily)
 }
 
-fn largest_run(r: &Record) -> usize {
+fn max_exits_in_window(r: &Record) -> usize {
     let exits = &r.society.exits;
     let from = |at: usize| exits[at..].iter().take_while(|later| r.days_between(exits[at], **later) < RUN_DAYS).count();
     (0..exits.len()).map(from).max().unwrap_or(0)

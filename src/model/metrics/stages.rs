@@ -104,7 +104,7 @@ pub struct StageLedger<'s> {
     first: Vec<usize>,
     accounts: Vec<StageAccount<'s>>,
     /// By proposal.
-    stays: Vec<Option<Stay>>,
+    stays: Vec<Option<StageVisit>>,
 }
 
 struct StageAccount<'s> {
@@ -120,7 +120,7 @@ struct StageAccount<'s> {
 
 /// A proposal in a stage.
 #[derive(Clone, Copy)]
-struct Stay {
+struct StageVisit {
     row: usize,
     since: Tick,
     meeting: Option<BodyId>,
@@ -181,9 +181,9 @@ impl<'s> StageLedger<'s> {
         let mut closings = world.closings().iter();
         for event in world.events() {
             match *event {
-                Event::StageOpened(proposal, stage) => self.open(world, proposal, stage, today),
+                Event::StageOpened(proposal, stage) => self.record_opening(world, proposal, stage, today),
                 Event::StageEnded(_, _, ending) => {
-                    self.close(world, closings.next().expect("every ending has its closing"), ending, today);
+                    self.record_closing(world, closings.next().expect("every ending has its closing"), ending, today);
                 }
                 Event::Decisive(party, proposal) if world.proposals().proposer()[proposal.idx()] != party => {
                     if let Some(Some(stay)) = self.stays.get_mut(proposal.idx()) {
@@ -216,7 +216,7 @@ impl<'s> StageLedger<'s> {
         self.accounts.into_iter().flat_map(values).collect()
     }
 
-    fn open(&mut self, world: &World, proposal: ProposalId, stage: StageId, today: Tick) {
+    fn record_opening(&mut self, world: &World, proposal: ProposalId, stage: StageId, today: Tick) {
         let (table, at) = (world.proposals(), proposal.idx());
         self.stays.resize(self.stays.len().max(at + 1), None);
         if self.stays[at].is_some() {
@@ -225,13 +225,13 @@ impl<'s> StageLedger<'s> {
         let source = &world.scenario().sources[table.source()[at].idx()];
         let row = self.first[source.kind.idx()] + stage.idx();
         let StageAccount { stage, counts, agenda, .. } = &mut self.accounts[row];
-        add([&mut counts.came_in, &mut counts.came_in_harmful, &mut counts.came_in_good], table.worth()[at]);
+        count_by_worth([&mut counts.came_in, &mut counts.came_in_harmful, &mut counts.came_in_good], table.worth()[at]);
         let meeting = stage.decider.body(source.body).filter(|_| stage.at_meeting);
         meeting.iter().for_each(|body| agenda[body.idx()] += 1);
-        self.stays[at] = Some(Stay { row, since: today, meeting, is_turned: false });
+        self.stays[at] = Some(StageVisit { row, since: today, meeting, is_turned: false });
     }
 
-    fn close(&mut self, world: &World, closing: &Closing, ending: Ending, today: Tick) {
+    fn record_closing(&mut self, world: &World, closing: &Closing, ending: Ending, today: Tick) {
         let Closing { proposal, count, electorate, usual_turnout, expired, .. } = *closing;
         let Some(stay) = self.stays.get_mut(proposal.idx()).and_then(Option::take) else { return };
         let StageAccount { stage, counts, ticks, turned_by_one, agenda, .. } = &mut self.accounts[stay.row];
@@ -256,7 +256,7 @@ impl<'s> StageLedger<'s> {
                 [&mut counts.lapsed, &mut counts.lapsed_harmful, &mut counts.lapsed_good]
             }
         };
-        add(sums, world.proposals().worth()[proposal.idx()]);
+        count_by_worth(sums, world.proposals().worth()[proposal.idx()]);
     }
 }
 
@@ -265,7 +265,7 @@ fn values_per_stage(scenario: &Scenario) -> usize {
     StageCounts::COLUMNS.len() + 2 + scenario.groups.len()
 }
 
-fn add([all, harmful, good]: [&mut u64; 3], worth: f64) {
+fn count_by_worth([all, harmful, good]: [&mut u64; 3], worth: f64) {
     *all += 1;
     *harmful += u64::from(worth < 0.0);
     *good += u64::from(worth > 0.0);

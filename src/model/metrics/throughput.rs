@@ -8,7 +8,7 @@ use folkmoot_base::stats::quantile;
 use folkmoot_base::units::share_of;
 
 /// Days that a rate is stated for.
-const MONTH: f64 = 30.0;
+const MONTH_DAYS: f64 = 30.0;
 
 /// Days before a reporting date that a delay at that date looks back.
 pub const LATELY_DAYS: f64 = 90.0;
@@ -25,8 +25,8 @@ pub const METRICS: &[Metric] = &[
         better: Better::Up,
         definition: "Proposals decided per 30 days, whatever the outcome; in a time series, in the previous 30 days.",
         value: Value::Apart {
-            run: |r| share_of(r.n_decisions() * MONTH, r.days()),
-            at_date: |r| has_month(r).then(|| r.decided_lately(MONTH).count() as f64),
+            run: |r| share_of(r.n_decisions() * MONTH_DAYS, r.days()),
+            at_date: |r| has_run_for_a_month(r).then(|| r.decided_lately(MONTH_DAYS).count() as f64),
         },
         ..BASE
     },
@@ -41,9 +41,12 @@ pub const METRICS: &[Metric] = &[
         value: Value::Apart {
             run: |r| {
                 let delivered = r.histories.iter().filter(|l| l.completed.is_some_and(|at| at >= r.warm_up));
-                share_of(delivered.map(History::value).sum::<f64>() * MONTH, r.days()).filter(|_| delivers(r))
+                share_of(delivered.map(History::value).sum::<f64>() * MONTH_DAYS, r.days()).filter(|_| has_paid_proposals(r))
             },
-            at_date: |r| (has_month(r) && delivers(r)).then(|| r.completed_lately(MONTH).map(History::value).sum()),
+            at_date: |r| {
+                (has_run_for_a_month(r) && has_paid_proposals(r))
+                    .then(|| r.completed_lately(MONTH_DAYS).map(History::value).sum())
+            },
         },
         ..BASE
     },
@@ -151,13 +154,13 @@ pub const METRICS: &[Metric] = &[
 ];
 
 /// Whether any stream of proposals pays for something.
-fn delivers(r: &Record) -> bool {
+fn has_paid_proposals(r: &Record) -> bool {
     r.scenario.sources.iter().any(|source| matches!(source.pays, Pays::Work(_) | Pays::AtOnce))
 }
 
 /// Whether the 30 days before the date have been observed whole.
-fn has_month(r: &Record) -> bool {
-    r.days() >= MONTH
+fn has_run_for_a_month(r: &Record) -> bool {
+    r.days() >= MONTH_DAYS
 }
 
 /// Proposals submitted after the warm-up and decided, each with the days between.

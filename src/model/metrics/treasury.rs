@@ -18,7 +18,7 @@ pub const METRICS: &[Metric] = &[
         unit: Unit::Money,
         better: Better::Neither,
         definition: "Money that funders pledged at the start.",
-        value: Value::SoFar(|r| amount(r, |pool| pool.funders().iter().map(|funder| funder.pledged).sum())),
+        value: Value::SoFar(|r| treasury_amount(r, |pool| pool.funders().iter().map(|funder| funder.pledged).sum())),
         ..BASE
     },
     Metric {
@@ -27,7 +27,7 @@ pub const METRICS: &[Metric] = &[
         unit: Unit::Money,
         better: Better::Neither,
         definition: "Money that funders have paid in so far.",
-        value: Value::SoFar(|r| amount(r, Treasury::paid_in)),
+        value: Value::SoFar(|r| treasury_amount(r, Treasury::paid_in)),
         ..BASE
     },
     Metric {
@@ -36,7 +36,7 @@ pub const METRICS: &[Metric] = &[
         unit: Unit::Money,
         better: Better::Neither,
         definition: "Money not committed to any work, in the common pool and in the cells' budgets.",
-        value: Value::SoFar(|r| amount(r, Treasury::at_hand)),
+        value: Value::SoFar(|r| treasury_amount(r, Treasury::at_hand)),
         ..BASE
     },
     Metric {
@@ -45,7 +45,7 @@ pub const METRICS: &[Metric] = &[
         unit: Unit::Money,
         better: Better::Neither,
         definition: "Money committed to work in progress.",
-        value: Value::SoFar(|r| amount(r, Treasury::committed)),
+        value: Value::SoFar(|r| treasury_amount(r, Treasury::committed)),
         ..BASE
     },
     Metric {
@@ -54,7 +54,7 @@ pub const METRICS: &[Metric] = &[
         unit: Unit::Money,
         better: Better::Neither,
         definition: "Money spent on work done and on purchases that need no work by a cell.",
-        value: Value::SoFar(|r| amount(r, Treasury::spent)),
+        value: Value::SoFar(|r| treasury_amount(r, Treasury::spent)),
         ..BASE
     },
     Metric {
@@ -64,7 +64,7 @@ pub const METRICS: &[Metric] = &[
         better: Better::Down,
         definition: "Money withdrawn by departing members.",
         source: "guides: exit rights",
-        value: Value::SoFar(|r| amount(r, Treasury::returned)),
+        value: Value::SoFar(|r| treasury_amount(r, Treasury::returned)),
         ..BASE
     },
     Metric {
@@ -76,11 +76,11 @@ pub const METRICS: &[Metric] = &[
         is_headline: false,
         definition: "Money stolen through dishonest proposals.",
         source: "guides: capture risk",
-        value: Value::SoFar(|r| amount(r, Treasury::diverted)),
+        value: Value::SoFar(|r| treasury_amount(r, Treasury::diverted)),
     },
 ];
 
-fn amount(r: &Record, of: fn(&Treasury) -> Money) -> Option<f64> {
+fn treasury_amount(r: &Record, of: fn(&Treasury) -> Money) -> Option<f64> {
     let pool = &r.society.pool;
     pool.is_limited().then(|| of(pool).major())
 }

@@ -12,7 +12,7 @@ use folkmoot_base::units::{SourceId, StageId, share_of};
 
 /// What the rule of the stage lets its seats do.
 #[derive(Clone, Debug, Default)]
-struct AtRest {
+struct StaticPower {
     /// Normalised Banzhaf and Shapley-Shubik index by seat, each 0 to 1 with sum 1; `None` where there is no game, or one that takes
     /// long to count.
     indices: Option<[Vec<f64>; 2]>,
@@ -50,7 +50,7 @@ pub struct Weights {
     /// Those who hold a seat, by run of the body.
     seats: Vec<Seat>,
     /// What is worked out of them: kept until they change.
-    at_rest: AtRest,
+    at_rest: StaticPower,
     /// Groups that can stop every piece of work alone; `None` where nobody works.
     pub n_blockers: Option<usize>,
 }
@@ -92,7 +92,7 @@ impl Weights {
         if seats != self.seats {
             let stage = &route[stage.idx()];
             let game = power::at_rest(&stage.mechanism, &seats, scenario.panel(stage, 0)).ok();
-            self.at_rest = game.map_or_else(AtRest::default, |game| AtRest {
+            self.at_rest = game.map_or_else(StaticPower::default, |game| StaticPower {
                 indices: game.quick_indices(),
                 fewest: if alone { game.fewest() } else { [None; 2] },
             });

@@ -9,25 +9,25 @@ use folkmoot_base::units::Ratio;
 
 /// One row: items read in so many days, context, theta, alpha, rho, stake, own benefit, mean and deviation of the exit threshold, omega
 /// in percent.
-struct Row(f64, u64, f64, f64, f64, f64, f64, f64, [f64; 2], u64);
+struct TraitDefaults(f64, u64, f64, f64, f64, f64, f64, f64, [f64; 2], u64);
 
 impl Archetype {
-    fn row(self) -> Row {
+    fn trait_defaults(self) -> TraitDefaults {
         match self {
-            Archetype::HandsOffFunder => Row(1.0, 14, 0.25, 0.4, 0.1, 0.2, 0.5, 0.0, [-0.3, 0.2], 5),
-            Archetype::InstitutionalFunder => Row(1.0, 4, 0.25, 0.1, 1.0, 1.0, 1.0, 0.0, [0.0, 0.2], 10),
-            Archetype::StrategicPartner => Row(1.0, 7, 0.30, 0.3, 0.3, 0.3, 1.0, 0.0, [-0.1, 0.2], 5),
-            Archetype::DomainExpert => Row(1.0, 5, 0.45, 0.3, 0.2, 0.2, 1.0, 0.0, [-0.3, 0.2], 5),
-            Archetype::CommunityRepresentative => Row(1.0, 7, 0.35, 0.3, 0.3, 0.3, 1.0, 0.0, [-0.2, 0.2], 5),
-            Archetype::CoreTeamMember => Row(1.0, 1, 0.60, 0.4, 0.3, 0.15, 1.0, 0.15, [-0.5, 0.2], 5),
-            Archetype::CellMember => Row(2.0, 1, 0.80, 0.8, 0.3, 0.1, 1.0, 0.5, [-0.5, 0.2], 5),
-            Archetype::CommunityMember => Row(1.0, 60, 0.10, 0.5, 0.2, 0.3, 1.0, 0.0, [-0.5, 0.3], 3),
+            Archetype::HandsOffFunder => TraitDefaults(1.0, 14, 0.25, 0.4, 0.1, 0.2, 0.5, 0.0, [-0.3, 0.2], 5),
+            Archetype::InstitutionalFunder => TraitDefaults(1.0, 4, 0.25, 0.1, 1.0, 1.0, 1.0, 0.0, [0.0, 0.2], 10),
+            Archetype::StrategicPartner => TraitDefaults(1.0, 7, 0.30, 0.3, 0.3, 0.3, 1.0, 0.0, [-0.1, 0.2], 5),
+            Archetype::DomainExpert => TraitDefaults(1.0, 5, 0.45, 0.3, 0.2, 0.2, 1.0, 0.0, [-0.3, 0.2], 5),
+            Archetype::CommunityRepresentative => TraitDefaults(1.0, 7, 0.35, 0.3, 0.3, 0.3, 1.0, 0.0, [-0.2, 0.2], 5),
+            Archetype::CoreTeamMember => TraitDefaults(1.0, 1, 0.60, 0.4, 0.3, 0.15, 1.0, 0.15, [-0.5, 0.2], 5),
+            Archetype::CellMember => TraitDefaults(2.0, 1, 0.80, 0.8, 0.3, 0.1, 1.0, 0.5, [-0.5, 0.2], 5),
+            Archetype::CommunityMember => TraitDefaults(1.0, 60, 0.10, 0.5, 0.2, 0.3, 1.0, 0.0, [-0.5, 0.3], 3),
         }
     }
 
     /// What such a party is like.
     pub fn traits(self) -> Traits {
-        let Row(count, days, context, theta, alpha, rho, stake, own_benefit, [mean, sd], omega) = self.row();
+        let TraitDefaults(count, days, context, theta, alpha, rho, stake, own_benefit, [mean, sd], omega) = self.trait_defaults();
         let fixed = |number| Some(Law(Distribution::Fixed(number)));
         let is_core = self == Archetype::CoreTeamMember;
         Traits {

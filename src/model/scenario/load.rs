@@ -31,7 +31,7 @@ pub fn parse(
     let retired = retired::remove(&mut document);
     let (mut file, mut problems) = read::read(&document)?;
     report::extend(&mut problems, Severity::Warning, retired.into_iter().chain(ambiguous_numbers::doubtful(&document)));
-    tables(folder, &document, &mut file, &mut problems);
+    load_member_tables(folder, &document, &mut file, &mut problems);
     // With a rule that an edit took out there is nothing to compare; one that never was there is a slip.
     let before = LazyCell::new(|| Document::parse(shown, text).ok().filter(|_| !sets.is_empty()));
     let was_there = |path: &str| before.as_ref().is_some_and(|before| before.says(path));
@@ -129,7 +129,7 @@ pub fn unreadable(shown: &str, error: &Error) -> Problem {
 }
 
 /// Puts the rows of every table in place of its name, and adds what is wrong with the tables to `problems`.
-fn tables(folder: Option<&Path>, document: &Document, file: &mut ScenarioFile, problems: &mut Vec<Problem>) {
+fn load_member_tables(folder: Option<&Path>, document: &Document, file: &mut ScenarioFile, problems: &mut Vec<Problem>) {
     let mut n_rows = 0;
     for (name, group) in &mut file.people.0 {
         let Some(csv) = &group.table else {

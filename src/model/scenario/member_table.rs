@@ -14,29 +14,29 @@ use std::path::Path;
 const COLUMNS: [&str; 6] = ["name", "attention", "context", "theta", "pledge", "tokens"];
 
 /// What a pledge is, see [`MOST_MONEY`](super::MOST_MONEY).
-const MONEY: &str = "a number from 0 to 10^15";
+const EXPECTED_PLEDGE: &str = "a number from 0 to 10^15";
 
 /// Where a cell may say nothing.
-const HINT: &str = "an empty cell uses the group's value";
+const EMPTY_CELL_HINT: &str = "an empty cell uses the group's value";
 
 /// Members, and what is worth a warning; else all that is wrong.
-type Members = Result<(Vec<MemberFile>, Vec<Problem>), Vec<Problem>>;
+type MembersResult = Result<(Vec<MemberFile>, Vec<Problem>), Vec<Problem>>;
 
 /// Reads the members that a table lists. `shown` is the file as messages call it.
-pub fn read_table(path: &Path, shown: &str, headings: &ColumnsFile) -> Members {
+pub fn read_table(path: &Path, shown: &str, headings: &ColumnsFile) -> MembersResult {
     let ColumnsFile { name, attention, context, theta, pledge, tokens } = headings;
     let pairs = COLUMNS.into_iter().zip([name, attention, context, theta, pledge, tokens]);
     let columns: Vec<(&str, &str)> = pairs.filter_map(|(column, heading)| Some((column, heading.as_deref()?))).collect();
     let chosen = Chosen { columns: &columns, ..Chosen::NONE };
-    members(Register::read_with(path, shown, &COLUMNS, chosen).map_err(|problems| problems.0)?, shown)
+    read_members(Register::read_with(path, shown, &COLUMNS, chosen).map_err(|problems| problems.0)?, shown)
 }
 
-fn members(mut register: Register, shown: &str) -> Members {
+fn read_members(mut register: Register, shown: &str) -> MembersResult {
     register.check_unread(&COLUMNS);
     let amounts: Vec<usize> = ["tokens", "pledge"].into_iter().filter_map(|name| register.column(name)).collect();
     register.check_holders(&amounts);
     let columns: Vec<(usize, &str)> = COLUMNS[1..].iter().filter_map(|name| Some((register.column(name)?, *name))).collect();
-    let members: Vec<MemberFile> = (0..register.n_rows()).map(|row| member(&mut register, &columns, row)).collect();
+    let members: Vec<MemberFile> = (0..register.n_rows()).map(|row| read_member(&mut register, &columns, row)).collect();
     let mut problems = register.problems();
     if members.is_empty() && problems.iter().all(|problem| problem.severity != Severity::Error) {
         let problem = Problem::of_file(shown, "expected one row for each member, found none");
@@ -48,18 +48,18 @@ fn members(mut register: Register, shown: &str) -> Members {
     }
 }
 
-fn member(register: &mut Register, columns: &[(usize, &str)], row: usize) -> MemberFile {
+fn read_member(register: &mut Register, columns: &[(usize, &str)], row: usize) -> MemberFile {
     let mut member =
         MemberFile { name: register.member_name(row), place: Some(register.place_of_row(row)), ..MemberFile::default() };
     for &(column, name) in columns {
         let at = (row, column);
         match name {
             _ if register.is_missing(at) => {}
-            "attention" => member.attention = small(register, at, Rate::EXPECTED, attention),
-            "context" => member.context = small(register, at, "a share between 0 and 1", share),
-            "theta" => member.theta = small(register, at, "a number", |cell| Number::new(cell.parse().ok()?)),
-            "pledge" => member.pledge = amount(register, at, MONEY, |cell| NonNegative::new(cell.parse().ok()?)),
-            "tokens" => member.tokens = amount(register, at, TokenAmount::EXPECTED, TokenAmount::parse),
+            "attention" => member.attention = read_small_number(register, at, Rate::EXPECTED, parse_attention),
+            "context" => member.context = read_small_number(register, at, "a share between 0 and 1", parse_share),
+            "theta" => member.theta = read_small_number(register, at, "a number", |cell| Number::new(cell.parse().ok()?)),
+            "pledge" => member.pledge = read_amount(register, at, EXPECTED_PLEDGE, |cell| NonNegative::new(cell.parse().ok()?)),
+            "tokens" => member.tokens = read_amount(register, at, TokenAmount::EXPECTED, TokenAmount::parse),
             _ => {}
         }
     }
@@ -67,24 +67,34 @@ fn member(register: &mut Register, columns: &[(usize, &str)], row: usize) -> Mem
 }
 
 /// Reads what is never counted in thousands, so that a comma comes before decimals.
-fn small<T>(register: &mut Register, at: (usize, usize), expected: &'static str, accept: fn(&str) -> Option<T>) -> Option<T> {
-    accept(&register.text(at.0, at.1).replacen(',', ".", 1)).or_else(|| amount(register, at, expected, accept))
+fn read_small_number<T>(
+    register: &mut Register,
+    at: (usize, usize),
+    expected: &'static str,
+    accept: fn(&str) -> Option<T>,
+) -> Option<T> {
+    accept(&register.text(at.0, at.1).replacen(',', ".", 1)).or_else(|| read_amount(register, at, expected, accept))
 }
 
-fn amount<T>(register: &mut Register, at: (usize, usize), expected: &'static str, accept: fn(&str) -> Option<T>) -> Option<T> {
-    let read = accept(&register.number(at, expected, HINT)?);
+fn read_amount<T>(
+    register: &mut Register,
+    at: (usize, usize),
+    expected: &'static str,
+    accept: fn(&str) -> Option<T>,
+) -> Option<T> {
+    let read = accept(&register.number(at, expected, EMPTY_CELL_HINT)?);
     if read.is_none() {
-        register.fault(at, expected, HINT);
+        register.fault(at, expected, EMPTY_CELL_HINT);
     }
     read
 }
 
-fn attention(cell: &str) -> Option<Attention> {
+fn parse_attention(cell: &str) -> Option<Attention> {
     let number = || NonNegative::new(cell.parse().ok()?).map(|number| Attention::Law(Law(Distribution::Fixed(number.0))));
     Rate::parse(cell).map(Attention::Rate).or_else(number)
 }
 
-fn share(cell: &str) -> Option<Ratio> {
+fn parse_share(cell: &str) -> Option<Ratio> {
     ratio_of(cell).filter(|ratio| ratio.num <= ratio.den)
 }
 
@@ -96,7 +106,7 @@ mod tests {
     fn said(text: &str) -> Result<Vec<(String, String)>, String> {
         let members = Register::parse(text.to_owned(), "m.csv", &COLUMNS)
             .map_err(|problems| problems.0)
-            .and_then(|register| members(register, "m.csv"));
+            .and_then(|register| read_members(register, "m.csv"));
         let told = |problems: &[Problem]| format!("{}: {}", problems[0].place(), problems[0].message);
         match members {
             Ok((_, warnings)) if !warnings.is_empty() => Err(told(&warnings)),
@@ -177,7 +187,7 @@ mod tests {
             ("No.,name,tokens\n1,Ada,30\nTotal,,31\n", "3:1", "Total"),
         ] {
             let register = Register::parse(text.to_owned(), "m.csv", &COLUMNS).expect("the columns are known");
-            let problems = members(register, "m.csv").expect_err("a row is no member");
+            let problems = read_members(register, "m.csv").expect_err("a row is no member");
             let errors: Vec<&Problem> = problems.iter().filter(|problem| problem.severity == Severity::Error).collect();
             let told = (errors.len(), errors[0].place(), errors[0].message.clone());
             assert_eq!(told, (1, format!("m.csv:{place}"), format!("expected a member in every row, found `{row}`")), "{text:?}");
@@ -202,14 +212,14 @@ mod tests {
         // A date in a column that is not read does not tell how numbers are written.
         let text = "name,tokens,since\nAda,1.234,1.5\n".to_owned();
         let register = Register::parse(text, "m.csv", &COLUMNS).expect("the columns are known");
-        assert!(members(register, "m.csv").is_err());
+        assert!(read_members(register, "m.csv").is_err());
     }
 
     #[test]
     fn an_empty_cell_is_left_to_the_group() {
         let text = "name, pledge, attention\nAda, 1000, 1 per week\nBo,,0.5\n".to_owned();
         let register = Register::parse(text, "m.csv", &COLUMNS).expect("the table is sound");
-        let (members, _) = members(register, "m.csv").expect("the table is sound");
+        let (members, _) = read_members(register, "m.csv").expect("the table is sound");
         assert_eq!(members.len(), 2);
         assert_eq!((members[0].name.as_str(), members[0].pledge), ("Ada", Some(NonNegative(1000.0))));
         assert_eq!((members[1].pledge, members[1].context), (None, None));

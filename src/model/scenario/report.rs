@@ -10,7 +10,7 @@ pub const MAX_PROBLEMS: usize = 50;
 const MAX_TEXT: usize = 50_000_000;
 
 /// Returns the message of the note that ends a full list.
-fn note(severity: Severity) -> &'static str {
+fn truncation_note(severity: Severity) -> &'static str {
     match severity {
         Severity::Error => "too many errors: only the first ones are listed",
         Severity::Warning => "too many warnings: only the first ones are listed",
@@ -20,7 +20,7 @@ fn note(severity: Severity) -> &'static str {
 
 /// Returns whether a problem is the note that ends a full list.
 pub fn is_note(problem: &Problem) -> bool {
-    problem.message == note(problem.severity)
+    problem.message == truncation_note(problem.severity)
 }
 
 /// Returns whether the list takes no more problems of this severity.
@@ -39,7 +39,7 @@ pub fn add(problems: &mut Vec<Problem>, problem: Problem) {
         return problems.push(problem);
     }
     let hint = format!("fix these and try again; at most {MAX_PROBLEMS} are listed at a time");
-    problems.push(Problem { severity, ..Problem::of_file(&problem.file, note(severity)).hint(hint) });
+    problems.push(Problem { severity, ..Problem::of_file(&problem.file, truncation_note(severity)).hint(hint) });
 }
 
 /// Adds problems of one severity. Those that follow the closing note are never computed.

@@ -25,7 +25,7 @@ impl WeightWords {
     /// The weights of a stage that has ended.
     pub fn of(scenario: &Scenario, stage: &Stage, tally: &Tally) -> WeightWords {
         let sides = [tally.count.yes, tally.count.no, tally.count.abstain, tally.standing, tally.electorate];
-        let unit = (stage.mechanism.counts_weight() && !sides.into_iter().all(is_one_each)).then(|| unit(scenario, stage));
+        let unit = (stage.mechanism.counts_weight() && !sides.into_iter().all(is_one_each)).then(|| weight_unit(scenario, stage));
         WeightWords { unit, all: tally.electorate.weight, per_vote: scenario.per_vote(stage), said: false }
     }
 
@@ -83,7 +83,7 @@ fn is_one_each(side: Side) -> bool {
 }
 
 /// What is counted. What a curve, a cap or a federation has made of it is votes.
-fn unit(scenario: &Scenario, stage: &Stage) -> &'static str {
+fn weight_unit(scenario: &Scenario, stage: &Stage) -> &'static str {
     match stage.mechanism.weighting() {
         Weighting { basis, curve: Curve::Linear, cap: None } if !scenario.is_federated(stage) => match basis {
             Basis::Contribution => "pledged",

@@ -10,11 +10,12 @@ use folkmoot_base::text::{self, capital, is_plural};
 use folkmoot_base::units::PartyId;
 
 /// Most parties of one group that are called by name.
-const NAMED: usize = 3;
+const MAX_NAMED_MEMBERS: usize = 3;
 
 /// Who can carry it and who can stop it, or why that cannot be said: whole sentences on one line.
 pub fn sentences(scenario: &Scenario, procedure: &Procedure) -> String {
-    let asks = procedure.proposer.map(|party| format!("Suppose that {} asks, and so must stand aside. ", name(scenario, party)));
+    let asks =
+        procedure.proposer.map(|party| format!("Suppose that {} asks, and so must stand aside. ", member_name(scenario, party)));
     let route = &scenario.kinds[procedure.kind.idx()].route;
     let mut rules = procedure.stages.iter().map(|stage| &route[stage.idx()].mechanism).filter(|rule| rule.counts_weight());
     let is_for_sale = procedure.control.is_ok()
@@ -45,7 +46,7 @@ pub fn told(scenario: &Scenario, control: &Result<Control, &'static str>) -> Str
             let carry = who_can(scenario, control, (&control.carry, "carry"));
             match control.stop.smallest.len() {
                 1 => format!("{carry} Any one of them can stop it alone."),
-                n => format!("{carry} Any {} can stop it.", number(n)),
+                n => format!("{carry} Any {} can stop it.", format_count(n)),
             }
         }
         Ok(control) => {
@@ -60,7 +61,7 @@ pub fn told(scenario: &Scenario, control: &Result<Control, &'static str>) -> Str
 fn who_can(scenario: &Scenario, control: &Control, (can, verb): (&Coalitions, &str)) -> String {
     let lot = if control.has_panel { ", whoever is drawn" } else { "" };
     let sentence = if can.parties.is_empty() {
-        let (parts, n) = (parts(scenario, control, &can.smallest, false), number(can.smallest.len()));
+        let (parts, n) = (describe_coalition(scenario, control, &can.smallest, false), format_count(can.smallest.len()));
         let against = if verb == "carry" && can.smallest.len() < control.n_parties { " against all others" } else { "" };
         match (can.is_proven, &parts[..]) {
             (true, [all]) if control.game.are_alike(control.game.parties()) => {
@@ -72,7 +73,7 @@ fn who_can(scenario: &Scenario, control: &Control, (can, verb): (&Coalitions, &s
             (false, _) => format!("as few as {n}, and perhaps fewer, can {verb} it{against}{lot}: {}.", list(&parts)),
         }
     } else {
-        format!("{} can {verb} it alone{lot}.", joined(&parts(scenario, control, &can.parties, true), "or"))
+        format!("{} can {verb} it alone{lot}.", joined(&describe_coalition(scenario, control, &can.parties, true), "or"))
     };
     // Of a group it is news only if it is not everybody, and none of its members can do it alone.
     let groups_of =
@@ -89,7 +90,7 @@ fn who_can(scenario: &Scenario, control: &Control, (can, verb): (&Coalitions, &s
 /// Some parties, body by body where it is all the same who of a body they are, else group by group.
 ///
 /// * `singly`: whether each is meant by itself.
-fn parts(scenario: &Scenario, control: &Control, parties: &[PartyId], singly: bool) -> Vec<String> {
+fn describe_coalition(scenario: &Scenario, control: &Control, parties: &[PartyId], singly: bool) -> Vec<String> {
     // A body that is drawn is called after its panel, not after those who may be drawn.
     let bodies = control.bodies.iter().filter(|(id, _)| scenario.bodies[id.idx()].drawn.is_none()).map(|(id, sitting)| {
         let body = &scenario.bodies[id.idx()];
@@ -106,7 +107,7 @@ fn parts(scenario: &Scenario, control: &Control, parties: &[PartyId], singly: bo
     for (called, sitting, members, is_group) in bodies.chain(groups) {
         let sits = |party: &PartyId| sitting.binary_search(party).is_ok();
         let (own, others): (Vec<PartyId>, Vec<PartyId>) = left.iter().copied().partition(sits);
-        let (n, is_all) = (number(sitting.len()), own.len() == sitting.len());
+        let (n, is_all) = (format_count(sitting.len()), own.len() == sitting.len());
         let is_any = sitting.len() > 1 && (is_all || !singly && control.game.are_alike(sitting));
         if own.is_empty() || !is_any && !is_group {
             continue;
@@ -118,7 +119,7 @@ fn parts(scenario: &Scenario, control: &Control, parties: &[PartyId], singly: bo
             (false, false) => format!("in the {called}"),
             (false, true) => format!("who have a say in the {called}"),
         };
-        let named = own.iter().map(|party| name(scenario, *party));
+        let named = own.iter().map(|party| member_name(scenario, *party));
         let outside: Vec<PartyId> = sitting.iter().copied().filter(|party| parties.binary_search(party).is_err()).collect();
         // Those of the group whom no body before it has accounted for.
         let rest = [&own[..], &outside].concat();
@@ -129,12 +130,14 @@ fn parts(scenario: &Scenario, control: &Control, parties: &[PartyId], singly: bo
             _ if is_any && singly => parts.push(format!("any one of the {n} {whom}")),
             2 if is_all => parts.push(format!("both {whom}")),
             _ if is_any && is_all => parts.push(format!("all {n} {whom}")),
-            some if is_any => parts.push(format!("{} of the {n} {whom}", number(some))),
-            ..=NAMED if is_all || !own.iter().any(|party| is_numbered(scenario, *party)) => parts.extend(named),
-            some if !singly && control.game.are_alike(&rest) => parts.push(format!("{} more of the {n} {whom}", number(some))),
+            some if is_any => parts.push(format!("{} of the {n} {whom}", format_count(some))),
+            ..=MAX_NAMED_MEMBERS if is_all || !own.iter().any(|party| is_numbered(scenario, *party)) => parts.extend(named),
+            some if !singly && control.game.are_alike(&rest) => {
+                parts.push(format!("{} more of the {n} {whom}", format_count(some)))
+            }
             1 if are_largest => parts.push(format!("the largest of the {n} {whom}")),
-            some if are_largest => parts.push(format!("{any}the {} largest of the {n} {whom}", number(some))),
-            some => parts.push(format!("{any}a certain {} of the {n} {whom}", number(some))),
+            some if are_largest => parts.push(format!("{any}the {} largest of the {n} {whom}", format_count(some))),
+            some => parts.push(format!("{any}a certain {} of the {n} {whom}", format_count(some))),
         }
         left = others;
     }
@@ -142,7 +145,7 @@ fn parts(scenario: &Scenario, control: &Control, parties: &[PartyId], singly: bo
 }
 
 /// A party; one that has no name of its own is called after its group.
-fn name(scenario: &Scenario, party: PartyId) -> String {
+fn member_name(scenario: &Scenario, party: PartyId) -> String {
     let (own, group) = (Names::of(scenario).party(party), scenario.group_of(party));
     match own == scenario.groups[group].name {
         true => format!("the {}", scenario.people(group)),
@@ -157,6 +160,6 @@ fn is_numbered(scenario: &Scenario, party: PartyId) -> bool {
     group.count > 1 && group.members.get(group.place_of(party) as usize).is_none_or(|member| member.name.is_empty())
 }
 
-fn number(n: usize) -> String {
+fn format_count(n: usize) -> String {
     text::count(n as u32)
 }

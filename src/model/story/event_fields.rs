@@ -25,7 +25,7 @@ pub fn facts(names: &Names, world: &World, now: Tick, event: &Event) -> Value {
     if let Some(party) = event_grouping::party(event) {
         put("party", json!(names.party(party)));
     }
-    for (key, value) in besides(names, world, event) {
+    for (key, value) in extra_fields(names, world, event) {
         put(key, value);
     }
     Value::Object(object)
@@ -36,12 +36,12 @@ pub fn name(event: &Event) -> String {
     json!(event).as_object().and_then(|event| event.keys().next().cloned()).expect("every event has parts")
 }
 
-fn besides(names: &Names, world: &World, event: &Event) -> Vec<(&'static str, Value)> {
+fn extra_fields(names: &Names, world: &World, event: &Event) -> Vec<(&'static str, Value)> {
     let scenario = names.scenario;
     let money = |amount: Money| json!(amount.major());
     match *event {
         Event::KeptBack(source) => vec![("source", json!(scenario.sources[source.idx()].name))],
-        Event::Submitted(p) => submitted(names, world, p),
+        Event::Submitted(p) => submission_fields(names, world, p),
         Event::StageOpened(p, stage) => {
             let stage = names.stage(world, p, stage);
             vec![("stage", json!(stage.name)), ("body", json!(names.decider(world, p, stage).map(|body| &body.name)))]
@@ -58,7 +58,7 @@ fn besides(names: &Names, world: &World, event: &Event) -> Vec<(&'static str, Va
             let told = vec![("stage", json!(names.stage(world, p, stage).name)), ("ending", json!(ending))];
             let closing = world.closings().iter().find(|closing| (closing.proposal, closing.stage) == (p, stage));
             let per_vote = scenario.per_vote(names.stage(world, p, stage));
-            told.into_iter().chain(closing.into_iter().flat_map(|closing| votes(closing, per_vote))).collect()
+            told.into_iter().chain(closing.into_iter().flat_map(|closing| tally_fields(closing, per_vote))).collect()
         }
         Event::Escalated(p, stage) => vec![("stage", json!(names.stage(world, p, stage).name))],
         Event::Decided(_, outcome) => vec![("outcome", json!(outcome_word(outcome)))],
@@ -100,7 +100,7 @@ fn besides(names: &Names, world: &World, event: &Event) -> Vec<(&'static str, Va
     }
 }
 
-fn submitted(names: &Names, world: &World, proposal: ProposalId) -> Vec<(&'static str, Value)> {
+fn submission_fields(names: &Names, world: &World, proposal: ProposalId) -> Vec<(&'static str, Value)> {
     let (table, at, source) = (world.proposals(), proposal.idx(), names.source(world, proposal));
     vec![
         ("source", json!(source.name)),
@@ -115,7 +115,7 @@ fn submitted(names: &Names, world: &World, proposal: ProposalId) -> Vec<(&'stati
 }
 
 /// What stood behind each side when a stage ended; nothing where nobody was asked.
-fn votes(closing: &Closing, per_vote: f64) -> Vec<(&'static str, Value)> {
+fn tally_fields(closing: &Closing, per_vote: f64) -> Vec<(&'static str, Value)> {
     let Closing { count, objections, electorate, .. } = closing;
     let sides = [
         ("votes_for", count.yes),

@@ -46,15 +46,15 @@ pub fn strands(now: Tick, events: &[Event], closings: &[Closing], tallies: &mut 
             strands.len() - 1
         });
         let tally = about.map(|proposal| tallies.of(proposal).clone());
-        gather(&mut strands[at].moments, event, tally.unwrap_or_default());
+        add_to_group(&mut strands[at].moments, event, tally.unwrap_or_default());
     }
     strands
 }
 
 /// Puts an event with the like ones since a stage last opened or ended.
-fn gather(moments: &mut Vec<Moment>, event: &Event, tally: Tally) {
-    let recent = moments.iter_mut().rev().take_while(|moment| alike(event, event) && !is_turn(&moment.event));
-    let like = { recent }.find(|moment| alike(&moment.event, event));
+fn add_to_group(moments: &mut Vec<Moment>, event: &Event, tally: Tally) {
+    let recent = moments.iter_mut().rev().take_while(|moment| differ_only_in_member(event, event) && !is_turn(&moment.event));
+    let like = { recent }.find(|moment| differ_only_in_member(&moment.event, event));
     if let Some(moment) = like {
         moment.parties.extend(party(event));
         moment.times += 1;
@@ -69,7 +69,7 @@ fn is_turn(event: &Event) -> bool {
 }
 
 /// Whether two events differ only in who they are about.
-fn alike(a: &Event, b: &Event) -> bool {
+fn differ_only_in_member(a: &Event, b: &Event) -> bool {
     match (a, b) {
         (Event::KeptBack(a), Event::KeptBack(b)) => a == b,
         (Event::Read(_, a), Event::Read(_, b)) | (Event::Decisive(_, a), Event::Decisive(_, b)) => a == b,
@@ -89,15 +89,15 @@ fn alike(a: &Event, b: &Event) -> bool {
 
 /// The proposal that an event is about.
 pub fn proposal(event: &Event) -> Option<ProposalId> {
-    about(event).1
+    member_and_proposal(event).1
 }
 
 /// The party that does something, or to whom it is done.
 pub fn party(event: &Event) -> Option<PartyId> {
-    about(event).0
+    member_and_proposal(event).0
 }
 
-fn about(event: &Event) -> (Option<PartyId>, Option<ProposalId>) {
+fn member_and_proposal(event: &Event) -> (Option<PartyId>, Option<ProposalId>) {
     match *event {
         Event::Read(party, p)
         | Event::Voted(party, p, _)

@@ -34,7 +34,7 @@ impl Scene<'_> {
         let money = |amount| self.names.money(amount);
         match moment.event {
             Event::KeptBack(source) => self.kept_back(source, moment.times),
-            Event::Submitted(p) => self.submitted(p),
+            Event::Submitted(p) => self.describe_submission(p),
             Event::StageOpened(p, stage) => {
                 let stage = self.names.stage(self.world, p, stage);
                 let body = self.names.decider(self.world, p, stage).map(|body| body.name.as_str());
@@ -50,28 +50,29 @@ impl Scene<'_> {
                 let have = if n == 1 { "has" } else { "have" };
                 format!("{} considers it, {} present {have} a say", self.names.body(body), count(n))
             }
-            Event::Voted(_, p, choice) => format!("{who} {}", self.ballot(p, moment.tally.stage, choice, s)),
+            Event::Voted(_, p, choice) => format!("{who} {}", self.describe_ballot(p, moment.tally.stage, choice, s)),
             Event::Marked(_, _, mark) => format!("{who} {}", words::mark(mark, s)),
             Event::Objected(_, _, ground) => format!("{who} object{s} ({})", words::ground(ground)),
             Event::Judged(_, p, upheld, judges) => {
-                judged(&who, moment.parties.len(), upheld, (judges, self.why_struck(p, &moment.tally)))
+                describe_ruling(&who, moment.parties.len(), upheld, (judges, self.why_struck(p, &moment.tally)))
             }
             Event::StageEnded(p, stage, how) => {
                 let (scenario, stage) = (self.names.scenario, self.names.stage(self.world, p, stage));
-                stage_outcome::told(scenario, stage, &moment.tally, how, self.now) + &self.turned(p, stage, &moment.tally)
+                stage_outcome::told(scenario, stage, &moment.tally, how, self.now)
+                    + &self.describe_decisive(p, stage, &moment.tally)
             }
             Event::Escalated(p, stage) => format!("it is escalated to {}", self.names.stage(self.world, p, stage).name),
             Event::Revised(_) => "it goes back to its proposer, who concedes half".to_owned(),
-            Event::Decided(p, outcome) => self.decided(p, outcome),
+            Event::Decided(p, outcome) => self.describe_outcome(p, outcome),
             Event::Completed(p, cell) => {
                 let cell = &self.names.scenario.cells[cell.idx()].name;
-                format!("cell {cell} delivers it {}", self.age(p))
+                format!("cell {cell} delivers it {}", self.time_since_submission(p))
             }
             Event::Diverted(_, amount) => format!("{} of its money is diverted, unnoticed so far", money(amount)),
             Event::Discovered(_) => "the diversion of its money is discovered".to_owned(),
             Event::Decisive(..) => format!("{who} {are} decisive"),
             Event::CouldTurn(..) => format!("{who} could have changed the outcome"),
-            Event::GroupDecisive(group, _) => format!("without {} the outcome would have been different", self.group(group)),
+            Event::GroupDecisive(group, _) => format!("without {} the outcome would have been different", self.group_name(group)),
             Event::AdversaryDecisive(_) => "the adversary's insiders are decisive".to_owned(),
             Event::GaveNotice(_, reason) => format!("{who} give{s} notice: {}", words::reason(reason)),
             Event::TookBack(_) => format!("{who} withdraw{s} the notice"),
@@ -86,8 +87,8 @@ impl Scene<'_> {
             Event::Confessed(_) => format!("{who} expose{s} the adversary"),
             Event::Bribed(_, _, amount) => format!("{who} agree{s} to support it for {}", money(amount)),
             Event::Voided(_) => "it is void: its proposer has lost the right to propose".to_owned(),
-            Event::Locked(source, stage) => self.locked(source, stage),
-            Event::Unlocked(source, stage) => format!("{} is no longer locked", self.stage_of(source, stage)),
+            Event::Locked(source, stage) => self.describe_lock(source, stage),
+            Event::Unlocked(source, stage) => format!("{} is no longer locked", self.stage_name(source, stage)),
             Event::Captured(means) => format!("the organisation counts as captured: {}", words::means(means)),
             Event::Drawn(..) => format!("{who} {are} drawn for it"),
             Event::Elected(_, body) => format!("{who} {are} elected to {}", self.names.body(body)),
@@ -100,13 +101,13 @@ impl Scene<'_> {
         }
     }
 
-    fn locked(&self, source: SourceId, stage: StageId) -> String {
+    fn describe_lock(&self, source: SourceId, stage: StageId) -> String {
         let seats = self.world.seats();
         let left = counted(seats.row(seats.row_of(source, stage)).electorate.seats, "seat");
-        format!("{} is locked: with {left} left, nothing can pass even if all agree", self.stage_of(source, stage))
+        format!("{} is locked: with {left} left, nothing can pass even if all agree", self.stage_name(source, stage))
     }
 
-    fn stage_of(&self, source: SourceId, stage: StageId) -> String {
+    fn stage_name(&self, source: SourceId, stage: StageId) -> String {
         let kind = &self.names.scenario.kinds[self.names.scenario.sources[source.idx()].kind.idx()];
         format!("stage {} of {}", kind.route[stage.idx()].name, kind.name)
     }
@@ -116,7 +117,7 @@ impl Scene<'_> {
         format!("{} of {name} {} not submitted", counted(ideas, "idea"), if ideas == 1 { "is" } else { "are" })
     }
 
-    fn submitted(&self, p: ProposalId) -> String {
+    fn describe_submission(&self, p: ProposalId) -> String {
         let table = self.world.proposals();
         let (source, at) = (self.names.source(self.world, p), p.idx());
         let who = match source.pays {
@@ -146,7 +147,7 @@ impl Scene<'_> {
         format!("{word}: worth {worth:.2}")
     }
 
-    fn ballot(&self, p: ProposalId, stage: Option<StageId>, choice: Ballot, s: &str) -> String {
+    fn describe_ballot(&self, p: ProposalId, stage: Option<StageId>, choice: Ballot, s: &str) -> String {
         let rule = stage.map(|stage| &self.names.stage(self.world, p, stage).mechanism);
         match choice {
             Ballot::Yes if rule.is_some_and(|rule| rule.asks() == Asks::Consent) => format!("consent{s}"),
@@ -167,7 +168,7 @@ impl Scene<'_> {
     }
 
     /// Who turned a stage, where a part of the body did.
-    fn turned(&self, p: ProposalId, stage: &Stage, tally: &Tally) -> String {
+    fn describe_decisive(&self, p: ProposalId, stage: &Stage, tally: &Tally) -> String {
         let mut who = self.names.parties(&tally.decisive);
         if who.len() > 4 {
             who = vec![count(u32::try_from(who.len()).unwrap_or(u32::MAX)) + " members"];
@@ -177,7 +178,7 @@ impl Scene<'_> {
         let new = |group: &&GroupId| !tally.decisive.iter().any(|party| group_of(party) == **group);
         // That nothing is decided without anybody goes without saying.
         let is_part = self.names.decider(self.world, p, stage).is_some_and(|body| body.groups.len() > 1);
-        who.extend(tally.groups.iter().filter(|_| is_part).filter(new).map(|group| self.group(*group)));
+        who.extend(tally.groups.iter().filter(|_| is_part).filter(new).map(|group| self.group_name(*group)));
         if tally.adversary {
             who.push("the adversary's insiders".to_owned());
         }
@@ -187,12 +188,12 @@ impl Scene<'_> {
         format!("; without {} the outcome would have been different", words::joined(&who, "or"))
     }
 
-    fn group(&self, group: GroupId) -> String {
+    fn group_name(&self, group: GroupId) -> String {
         format!("all of {}", self.names.group(group))
     }
 
-    fn decided(&self, p: ProposalId, outcome: Outcome) -> String {
-        let after = self.age(p);
+    fn describe_outcome(&self, p: ProposalId, outcome: Outcome) -> String {
+        let after = self.time_since_submission(p);
         match outcome {
             Outcome::Executed => match self.names.source(self.world, p).pays {
                 Pays::Work(_) => format!("it is accepted {after} and waits for its cell"),
@@ -207,14 +208,14 @@ impl Scene<'_> {
     }
 
     /// Time since it was submitted.
-    fn age(&self, p: ProposalId) -> String {
+    fn time_since_submission(&self, p: ProposalId) -> String {
         let submitted = self.world.proposals().submitted()[p.idx()];
         after(self.names.scenario.clock, self.now.since(submitted))
     }
 }
 
 /// What became of objections.
-fn judged(who: &str, objections: usize, upheld: bool, (judges, struck): (u32, &str)) -> String {
+fn describe_ruling(who: &str, objections: usize, upheld: bool, (judges, struck): (u32, &str)) -> String {
     let fate = match (upheld, objections == 1) {
         (true, true) => format!("the objection of {who} is upheld"),
         (true, false) => format!("the objections of {who} are upheld"),

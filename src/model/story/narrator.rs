@@ -43,20 +43,24 @@ impl<'s> Teller<'s> {
     /// quiet day.
     pub fn hear(&mut self, world: &World, events: &[Event]) -> Vec<String> {
         let now = last_tick(world);
-        self.choose(world, events);
+        self.select_proposals(world, events);
         let strands = strands(now, events, world.closings(), &mut self.tallies);
         let scene = Scene { names: &self.names, world, now };
         match self.focus {
-            Focus::Everything => strands.iter().filter_map(|strand| brief(&scene, strand)).collect(),
+            Focus::Everything => strands.iter().filter_map(|strand| summarise_strand(&scene, strand)).collect(),
             Focus::Proposal(_) => {
                 let chosen = strands.iter().find(|strand| strand.about.is_some() && strand.about == self.chosen);
-                chosen.and_then(|strand| told(&scene, strand, Story::Proposal)).map(opened).into_iter().collect()
+                chosen
+                    .and_then(|strand| narrate_strand(&scene, strand, DetailLevel::Proposal))
+                    .map(capitalise_line)
+                    .into_iter()
+                    .collect()
             }
             Focus::Party(party) => {
                 self.deeds.take_in(party, events);
                 let own = |strand: &&Strand| strand.about.is_some_and(|p| world.proposals().proposer()[p.idx()] == party);
                 let doings = super::member_actions::lines(&scene, party, events);
-                let own = strands.iter().filter(own).filter_map(|strand| brief(&scene, strand));
+                let own = strands.iter().filter(own).filter_map(|strand| summarise_strand(&scene, strand));
                 doings.into_iter().chain(own).collect()
             }
         }
@@ -64,7 +68,7 @@ impl<'s> Teller<'s> {
 
     /// The events of a tick that it tells, for programs. Not to be mixed with [`Teller::hear`].
     pub fn facts(&mut self, world: &World, events: &[Event]) -> Vec<serde_json::Value> {
-        self.choose(world, events);
+        self.select_proposals(world, events);
         let own = |p: ProposalId, party: PartyId| world.proposals().proposer()[p.idx()] == party;
         let wanted = |event: &&Event| match self.focus {
             Focus::Everything => true,
@@ -87,7 +91,7 @@ impl<'s> Teller<'s> {
         }
     }
 
-    fn choose(&mut self, world: &World, events: &[Event]) {
+    fn select_proposals(&mut self, world: &World, events: &[Event]) {
         let Focus::Proposal(name) = &self.focus else { return };
         for event in events {
             if let Event::Submitted(proposal) = event
@@ -105,23 +109,23 @@ fn last_tick(world: &World) -> Tick {
 }
 
 /// A strand in brief: what happens inside a stage is summed up by its end.
-fn brief(scene: &Scene, strand: &Strand) -> Option<String> {
-    let text = told(scene, strand, Story::Run)?;
+fn summarise_strand(scene: &Scene, strand: &Strand) -> Option<String> {
+    let text = narrate_strand(scene, strand, DetailLevel::Run)?;
     let named = strand.moments.iter().any(|moment| matches!(moment.event, Event::Submitted(_)));
     match strand.about {
         Some(proposal) if !named => Some(format!("{}: {text}", scene.names.proposal(scene.world, proposal))),
-        _ => Some(opened(text)),
+        _ => Some(capitalise_line(text)),
     }
 }
 
-fn told(scene: &Scene, strand: &Strand, story: Story) -> Option<String> {
+fn narrate_strand(scene: &Scene, strand: &Strand, story: DetailLevel) -> Option<String> {
     let sentences = strand.moments.iter().filter(|moment| story_with(moment) <= story).map(|moment| scene.sentence(moment));
     let sentences: Vec<String> = sentences.collect();
     (!sentences.is_empty()).then(|| sentences.join("; ") + ".")
 }
 
 /// A line that begins with a word of ours takes a capital; one that begins with a name of the scenario's stays as it is.
-fn opened(line: String) -> String {
+fn capitalise_line(line: String) -> String {
     let ideas = line.split(' ').nth(1).is_some_and(|word| word.starts_with("idea"));
     let ours = ideas || ["cell ", "the adversary", "the organisation"].iter().any(|start| line.starts_with(start));
     if ours { capital(&line) } else { line }
@@ -129,7 +133,7 @@ fn opened(line: String) -> String {
 
 /// Stories, the shortest first: each tells what those before it do, and more.
 #[derive(Clone, Copy, PartialEq, PartialOrd)]
-enum Story {
+enum DetailLevel {
     Run,
     Proposal,
     /// One that nobody is told.
@@ -137,23 +141,23 @@ enum Story {
 }
 
 /// The shortest story with a moment in it.
-fn story_with(moment: &Moment) -> Story {
+fn story_with(moment: &Moment) -> DetailLevel {
     match moment.event {
-        Event::Met(_, _, true) => Story::Everything,
+        Event::Met(_, _, true) => DetailLevel::Everything,
         // What stands without a judge is told by the stage's end, and so is who turned it, and how many took part.
-        Event::Judged(_, _, true, 0) => Story::Proposal,
+        Event::Judged(_, _, true, 0) => DetailLevel::Proposal,
         Event::Decisive(..)
         | Event::GroupDecisive(..)
         | Event::AdversaryDecisive(_)
         | Event::TookPart(..)
         | Event::CouldTurn(..)
-        | Event::Chose(_) => Story::Everything,
+        | Event::Chose(_) => DetailLevel::Everything,
         Event::StageOpened(..)
         | Event::Read(..)
         | Event::Tabled(..)
         | Event::Voted(..)
         | Event::Marked(..)
-        | Event::Drawn(..) => Story::Proposal,
-        _ => Story::Run,
+        | Event::Drawn(..) => DetailLevel::Proposal,
+        _ => DetailLevel::Run,
     }
 }

@@ -24,7 +24,7 @@ pub fn rules(scenario: &Scenario) -> Vec<String> {
         // Whatever costs so much has been through another stage before.
         let costs = Money(stage.guard.cost_above.map_or(0, |above| above.0 + 1));
         let comes_after = in_order[..at].iter().any(|before| before.guard.holds(costs));
-        sentence(scenario, route, stage, &who(stage), comes_after)
+        stage_sentence(scenario, route, stage, &who(stage), comes_after)
     };
     in_order.iter().enumerate().map(told).collect()
 }
@@ -71,7 +71,7 @@ pub(super) fn units(amount: f64, unit: &str) -> String {
     format!("{number} {unit}{}", if number == "1" { "" } else { "s" })
 }
 
-fn sentence(scenario: &Scenario, route: &[Stage], stage: &Stage, who: &str, comes_after: bool) -> String {
+fn stage_sentence(scenario: &Scenario, route: &[Stage], stage: &Stage, who: &str, comes_after: bool) -> String {
     let money = |amount| format::money(&scenario.currency, amount);
     let from = match (stage.guard.cost_above.filter(|above| *above > Money(0)), stage.guard.cost_at_most) {
         (Some(above), Some(most)) => format!("from {} to {} ", money(above), money(most)),
@@ -84,11 +84,11 @@ fn sentence(scenario: &Scenario, route: &[Stage], stage: &Stage, who: &str, come
         (true, "") => "then ".to_owned(),
         (true, from) => format!("then, {from}, "),
     };
-    capital(&format!("{from}{}.", rule(scenario, route, stage, who)))
+    capital(&format!("{from}{}.", describe_rule(scenario, route, stage, who)))
 }
 
 /// What the stage asks of whom, and what follows if it is blocked.
-fn rule(scenario: &Scenario, route: &[Stage], stage: &Stage, who: &str) -> String {
+fn describe_rule(scenario: &Scenario, route: &[Stage], stage: &Stage, who: &str) -> String {
     let has_no_limits = |stage: &Stage| stage.guard.cost_above.or(stage.guard.cost_at_most).is_none();
     let asks_them = |other: &Stage| other.decider == stage.decider && has_no_limits(other) && !other.guard.only_escalated;
     let everything = scenario.sources.iter().all(|source| scenario.kinds[source.kind.idx()].route.iter().any(asks_them));
@@ -98,12 +98,18 @@ fn rule(scenario: &Scenario, route: &[Stage], stage: &Stage, who: &str) -> Strin
         (true, false) => " on what costs most",
     };
     let (told, blocked) = article(scenario, stage, who, on);
-    let blocked = blocked.map_or_else(String::new, |enough| follows(scenario, route, (stage, stage.on_block), &enough));
-    format!("{told}{}{blocked}{}{}", heavier(scenario, stage), otherwise(scenario, route, stage), pace(scenario, stage))
+    let blocked =
+        blocked.map_or_else(String::new, |enough| describe_next_step(scenario, route, (stage, stage.on_block), &enough));
+    format!(
+        "{told}{}{blocked}{}{}",
+        heavier(scenario, stage),
+        describe_other_endings(scenario, route, stage),
+        describe_restrictions(scenario, stage)
+    )
 }
 
 /// Who stays out, and how many requests there may be at a time.
-fn pace(scenario: &Scenario, stage: &Stage) -> String {
+fn describe_restrictions(scenario: &Scenario, stage: &Stage) -> String {
     let mut told = String::new();
     if stage.recuses_proposer {
         told += "; whoever asks has no say";
@@ -118,16 +124,16 @@ fn pace(scenario: &Scenario, stage: &Stage) -> String {
 }
 
 /// What follows where nothing comes of it, and after it has passed, where that is not what everybody expects.
-fn otherwise(scenario: &Scenario, route: &[Stage], stage: &Stage) -> String {
+fn describe_other_endings(scenario: &Scenario, route: &[Stage], stage: &Stage) -> String {
     let late = stage.lapses_after.map(|after| format!("if it is open after {}", length(scenario.clock, after)));
     let lapses = match (&late, stage.on_lapse) {
         (None, Next::Reject) => String::new(),
-        (None, next) => follows(scenario, route, (stage, next), &format!("if {}", stage.mechanism.lapses_as())),
-        (Some(late), next) => follows(scenario, route, (stage, next), late),
+        (None, next) => describe_next_step(scenario, route, (stage, next), &format!("if {}", stage.mechanism.lapses_as())),
+        (Some(late), next) => describe_next_step(scenario, route, (stage, next), late),
     };
     let passes = match stage.on_pass {
         Next::Continue => String::new(),
-        next => follows(scenario, route, (stage, next), "if it passes"),
+        next => describe_next_step(scenario, route, (stage, next), "if it passes"),
     };
     lapses + &passes
 }
@@ -138,7 +144,7 @@ pub(super) fn article(scenario: &Scenario, stage: &Stage, who: &str, on: &str) -
     let money = |money| format::money(&scenario.currency, money);
     let body = if let Decider::Body(body) = stage.decider { Some(body) } else { None };
     let meets = body.and_then(|body| scenario.bodies[body.idx()].meets.as_ref()).filter(|_| stage.at_meeting);
-    let meeting = meets.map_or_else(String::new, |meets| format!(" at {}", meeting(scenario, meets, stage.decider)));
+    let meeting = meets.map_or_else(String::new, |meets| format!(" at {}", describe_meeting(scenario, meets, stage.decider)));
     let (is_own_cell, is_final) = (stage.decider == Decider::OwnCell, stage.on_block == Next::Reject);
     let seats = body.map_or(0, |body| scenario.bodies[body.idx()].seats(&scenario.groups));
     let article = Article {
@@ -178,7 +184,7 @@ pub(super) fn heavier(scenario: &Scenario, stage: &Stage) -> String {
 }
 
 /// `a weekly meeting`, `a meeting every 10 days`; with how much it deals with, where that may be too little, and how many must come.
-fn meeting(scenario: &Scenario, meets: &Meetings, decider: Decider) -> String {
+fn describe_meeting(scenario: &Scenario, meets: &Meetings, decider: Decider) -> String {
     let days = scenario.clock.days(meets.every);
     let rhythm = match days.round() as u32 {
         1 => "a daily meeting".to_owned(),
@@ -198,10 +204,10 @@ fn meeting(scenario: &Scenario, meets: &Meetings, decider: Decider) -> String {
 }
 
 /// What follows a stage in this case: `if two do`.
-fn follows(scenario: &Scenario, route: &[Stage], (stage, next): (&Stage, Next), case: &str) -> String {
+fn describe_next_step(scenario: &Scenario, route: &[Stage], (stage, next): (&Stage, Next), case: &str) -> String {
     match next {
         Next::Escalate(to) if is_for_more(stage, &route[to.idx()]) => format!("; {case}, it is decided like larger requests"),
-        Next::Escalate(to) => format!("; {case}, {}", escalated(scenario, route, stage, &route[to.idx()], route.len())),
+        Next::Escalate(to) => format!("; {case}, {}", describe_escalation(scenario, route, stage, &route[to.idx()], route.len())),
         Next::Revise { .. } => format!("; {case}, it goes back to be changed"),
         Next::Reject => format!("; {case}, it is stopped"),
         Next::Continue => format!("; {case}, it goes on"),
@@ -215,7 +221,7 @@ fn is_for_more(stage: &Stage, other: &Stage) -> bool {
 }
 
 /// What those do to whom an objection leads, and whom the next one leads to; at most so many of them.
-fn escalated(scenario: &Scenario, route: &[Stage], from: &Stage, to: &Stage, most: usize) -> String {
+fn describe_escalation(scenario: &Scenario, route: &[Stage], from: &Stage, to: &Stage, most: usize) -> String {
     if to.decider == Decider::Nobody {
         let time = to.mechanism.clock().map_or_else(String::new, |time| format!(" {}", length(scenario.clock, time)));
         return format!("it waits{time}");
@@ -229,7 +235,7 @@ fn escalated(scenario: &Scenario, route: &[Stage], from: &Stage, to: &Stage, mos
     };
     match to.on_block {
         Next::Escalate(next) if most > 0 && to.mechanism.asks() == Asks::Consent => {
-            let then = escalated(scenario, route, to, &route[next.idx()], most - 1);
+            let then = describe_escalation(scenario, route, to, &route[next.idx()], most - 1);
             format!("{voters} talk it over again, and if that fails, {then}")
         }
         _ => article(scenario, to, &voters, "").0,

@@ -26,8 +26,8 @@ pub fn done(scenario: &Scenario, stage: &Stage, tally: &Tally) -> String {
     let of = |part: u32| format!("{} of {all}", n(part));
     let mut weights = WeightWords::of(scenario, stage, tally);
     match stage.mechanism.asks() {
-        Asks::Objection => format!("{} read it, {}", of(tally.took_part), objections(tally, &mut weights)),
-        Asks::Consent => format!("{} took part, {}", of(tally.took_part), objections(tally, &mut weights)),
+        Asks::Objection => format!("{} read it, {}", of(tally.took_part), describe_objections(tally, &mut weights)),
+        Asks::Consent => format!("{} took part, {}", of(tally.took_part), describe_objections(tally, &mut weights)),
         Asks::Ballot => {
             let Count { yes, no, abstain } = tally.count;
             let sides = [(yes, "for"), (no, "against"), (abstain, "abstained")];
@@ -57,7 +57,7 @@ pub fn done(scenario: &Scenario, stage: &Stage, tally: &Tally) -> String {
 }
 
 /// What became of the objections.
-fn objections(tally: &Tally, weights: &mut WeightWords) -> String {
+fn describe_objections(tally: &Tally, weights: &mut WeightWords) -> String {
     let waiting = tally.objections.saturating_sub(tally.upheld + tally.struck);
     let mut parts = Vec::new();
     if tally.upheld > 0 {

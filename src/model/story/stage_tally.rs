@@ -86,9 +86,9 @@ impl Tallies {
 }
 
 /// Seats of a body whose ballots are still counted in words.
-const IN_WORDS: u32 = 12;
+const MAX_SEATS_IN_WORDS: u32 = 12;
 
 /// Formats a number of members, in words if the body is small.
 pub(super) fn heads(tally: &Tally, n: u32) -> String {
-    if tally.electorate.seats > IN_WORDS { format::count(n) } else { people(n) }
+    if tally.electorate.seats > MAX_SEATS_IN_WORDS { format::count(n) } else { people(n) }
 }

@@ -52,11 +52,11 @@ pub fn of_run(scene: &Scene) -> Vec<String> {
             if n(&|row| !settled(row)) > 0 { " (counting, as the metrics do, only those with time to be decided)" } else { "" },
         ),
     ];
-    lines.extend(of_money(scene.names, world));
+    lines.extend(money_summary(scene.names, world));
     lines
 }
 
-fn of_money(names: &Names, world: &World) -> Option<String> {
+fn money_summary(names: &Names, world: &World) -> Option<String> {
     let pool = world.treasury();
     let all = [pool.paid_in(), pool.free() + pool.budgeted(), pool.committed(), pool.spent(), pool.diverted(), pool.returned()];
     let [paid_in, free, committed, spent, diverted, returned] = all.map(|amount| names.money(amount));
@@ -87,12 +87,12 @@ pub fn of_proposal(scene: &Scene, p: ProposalId) -> Vec<String> {
         (Tick::NEVER, _) => String::new(),
         (done, _) => format!(", delivered {}", after(clock, done.since(table.submitted()[at]))),
     };
-    let line = format!("{name}: {end}{done}; {}.", judged(scene, p));
+    let line = format!("{name}: {end}{done}; {}.", assess_decision(scene, p));
     vec![line, about(names, world, p)]
 }
 
 /// Whether that was right.
-fn judged(scene: &Scene, p: ProposalId) -> String {
+fn assess_decision(scene: &Scene, p: ProposalId) -> String {
     let (table, at) = (scene.world.proposals(), p.idx());
     let harmful = table.worth()[at] < 0.0;
     let verdict = match table.outcome()[at] {

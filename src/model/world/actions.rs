@@ -41,10 +41,10 @@ impl World<'_> {
                     let is_first = self.states[slot.idx()].readers.act[party.idx()] == Act::None;
                     let accuses = is_first && ground == Some(Ground::SelfDealing);
                     self.states[slot.idx()].stage_state.accusers += u32::from(accuses);
-                    self.vote(party, slot, choice);
+                    self.cast_vote(party, slot, choice);
                 }
                 Intent::Mark(party, slot, mark) => self.mark(party, slot, mark),
-                Intent::Object(party, slot, ground) if self.may_act(party, slot) => self.object(party, slot, ground),
+                Intent::Object(party, slot, ground) if self.may_act(party, slot) => self.raise_objection(party, slot, ground),
                 Intent::Dread(party, slot, bad) => self.dread(party, slot, bad),
                 Intent::Tell(party, slot) => self.spread(party, slot),
                 Intent::Rule(hearing, upheld, struck) => self.rule(hearing, upheld, struck),
@@ -73,7 +73,7 @@ impl World<'_> {
         debug_assert!(may, "a party acts once in a stage");
     }
 
-    fn vote(&mut self, party: PartyId, slot: Slot, choice: Ballot) {
+    fn cast_vote(&mut self, party: PartyId, slot: Slot, choice: Ballot) {
         self.has_acted(party, slot);
         let state = &mut self.states[slot.idx()];
         if self.now >= state.stage_state.only_no_from && !matches!(choice, Ballot::No | Ballot::Veto) {
@@ -113,7 +113,7 @@ impl World<'_> {
         }
     }
 
-    fn object(&mut self, party: PartyId, slot: Slot, ground: Ground) {
+    fn raise_objection(&mut self, party: PartyId, slot: Slot, ground: Ground) {
         let stage = self.stage(slot);
         let bond = stage.mechanism.bond();
         if bond.0 > 0 && !self.stake(slot, party, bond, On::Objection) {
@@ -132,7 +132,7 @@ impl World<'_> {
             self.events.push(Event::Judged(party, proposal, stands, 0));
         }
         if verdict == Some(false) && stage.mechanism.asks() == Asks::Consent {
-            self.vote(party, slot, Ballot::Yes);
+            self.cast_vote(party, slot, Ballot::Yes);
         } else {
             self.has_acted(party, slot);
         }

@@ -11,15 +11,15 @@ use std::ops::Range;
 use toml::de::DeValue;
 
 /// Keys that count money or votes.
-const COUNTED: &str = "pledge purse tokens size cost_above cost_at_most reference_cost amount budget bond fee price votes \
+const AMOUNT_KEYS: &str = "pledge purse tokens size cost_above cost_at_most reference_cost amount budget bond fee price votes \
                        for_weight participation_weight sum day_rate holding gives bribe";
 
 /// Nouns that a rate may count, as in `"2 requests per month"`.
-const THINGS: &str =
+const RATE_NOUNS: &str =
     "item proposal request idea grant project application decision vote meeting election review report task time";
 
 /// Parameters of a law that are plain numbers, whatever it is a law of.
-const SHAPES: [&str; 2] = ["sigma", "alpha"];
+const SHAPE_PARAMETERS: [&str; 2] = ["sigma", "alpha"];
 
 /// How to write a number; both ways where it has two meanings. `None` if it is no number.
 pub fn plainly(text: &str) -> Option<String> {
@@ -42,7 +42,7 @@ pub fn without_unit(text: &str) -> Option<String> {
 
 /// Whether a key counts money or votes.
 pub fn is_counted(key: &str) -> bool {
-    COUNTED.split(' ').any(|other| other == key)
+    AMOUNT_KEYS.split(' ').any(|other| other == key)
 }
 
 /// Whether a number may be meant a thousand times larger than it reads: `1.500`.
@@ -60,56 +60,58 @@ pub fn is_thousands(head: &str, tail: &str) -> bool {
 /// Returns a warning for every value that its author may have meant differently.
 pub fn doubtful(document: &Document) -> impl Iterator<Item = Problem> {
     let mut found = Vec::new();
-    document.root.iter().for_each(|(key, node)| collect(key.get_ref(), node, false, &mut found));
+    document.root.iter().for_each(|(key, node)| collect_ambiguities(key.get_ref(), node, false, &mut found));
     found.into_iter().map(|(span, (message, hint))| document.problem(Some(span), message).hint(hint).warning())
 }
 
 /// `key` may be a dotted path, as in an experiment. `counted`: whether a key above it counts money or votes.
-fn collect(key: &str, node: &Node, counted: bool, found: &mut Vec<(Range<usize>, Doubt)>) {
-    let counted = key.split('.').fold(counted, |counted, key| is_counted(key) || counted && !SHAPES.contains(&key));
+fn collect_ambiguities(key: &str, node: &Node, counted: bool, found: &mut Vec<(Range<usize>, Ambiguity)>) {
+    let counted = key.split('.').fold(counted, |counted, key| is_counted(key) || counted && !SHAPE_PARAMETERS.contains(&key));
     match node.get_ref() {
-        DeValue::Table(_) => entries(node).for_each(|(key, node)| collect(key.get_ref(), node, counted, found)),
+        DeValue::Table(_) => entries(node).for_each(|(key, node)| collect_ambiguities(key.get_ref(), node, counted, found)),
         DeValue::Array(elements) => {
             // A uniform distribution needs both of its two values.
             let is_open = key != "uniform" && (counted || key.ends_with("count"));
-            found.extend(split_number(elements, is_open));
-            elements.iter().for_each(|element| collect(key, element, counted, found));
+            found.extend(number_split_at_comma(elements, is_open));
+            elements.iter().for_each(|element| collect_ambiguities(key, element, counted, found));
         }
-        DeValue::Float(number) if counted => found.extend(decimal_point(number.as_str()).map(|doubt| (node.span(), doubt))),
+        DeValue::Float(number) if counted => {
+            found.extend(ambiguous_decimal_point(number.as_str()).map(|doubt| (node.span(), doubt)))
+        }
         DeValue::String(text) => found.extend(in_text(key, text).map(|doubt| (node.span(), doubt))),
         _ => {}
     }
 }
 
 /// A message and its hint.
-type Doubt = (String, String);
+type Ambiguity = (String, String);
 
-fn decimal_point(number: &str) -> Option<Doubt> {
+fn ambiguous_decimal_point(number: &str) -> Option<Ambiguity> {
     let read = number.trim_end_matches('0').trim_end_matches('.');
     let hint = plainly(number).filter(|_| number.contains('.') && has_two_meanings(number))?;
     Some((format!("`{number}` is read as {read}: the point is a decimal point"), hint))
 }
 
 /// Checks a rate, a length of time, or the right side of an experiment's constraint.
-pub(in crate::scenario) fn in_text(key: &str, text: &str) -> Option<Doubt> {
+pub(in crate::scenario) fn in_text(key: &str, text: &str) -> Option<Ambiguity> {
     let words: Vec<&str> = text.split_whitespace().collect();
     if key == "constraints" {
-        return text.split([' ', '<', '>', '=']).find_map(decimal_point);
+        return text.split([' ', '<', '>', '=']).find_map(ambiguous_decimal_point);
     }
-    let is_thing = |noun: &str| THINGS.split(' ').any(|thing| thing == noun.to_lowercase().trim_end_matches('s'));
+    let is_thing = |noun: &str| RATE_NOUNS.split(' ').any(|thing| thing == noun.to_lowercase().trim_end_matches('s'));
     match words[..] {
         _ if Rate::parse(text).is_none() && Length::parse(text).is_none() => None,
         [count, noun, "per", ..] if !is_thing(noun) => Some((
             format!("`{count} {noun}` is read as {count}: `{noun}` is ignored"),
             format!("write `\"{}\"`", text.replacen(&format!("{noun} "), "", 1)),
         )),
-        _ => words.into_iter().find_map(decimal_point),
+        _ => words.into_iter().find_map(ambiguous_decimal_point),
     }
 }
 
 /// Finds two elements of a list that may be one number with a comma: `[1,500, 2,750]` or `[0,5, 1,5]`. Where no comma is followed by a
 /// space, only a list that `is_open` to thousands is doubted, and not one that rises like `[50,100,200]`.
-fn split_number(elements: &[Node], is_open: bool) -> Option<(Range<usize>, Doubt)> {
+fn number_split_at_comma(elements: &[Node], is_open: bool) -> Option<(Range<usize>, Ambiguity)> {
     let number = |node| match Node::get_ref(node) {
         DeValue::Integer(number) => Some(number.as_str()),
         DeValue::Float(number) => Some(number.as_str()),

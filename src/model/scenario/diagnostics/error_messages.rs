@@ -10,7 +10,7 @@ pub fn reworded(message: &str) -> (String, Option<String>) {
             // The name may hold commas of its own; what may stand there does not.
             let (found, expected) = rest.rsplit_once("`, expected ").or(rest.rsplit_once("`, there ")).unwrap_or((rest, ""));
             let found = found.trim_matches('`');
-            return (format!("{ours}`{found}`"), nearest_or_all(found, &quoted(expected)));
+            return (format!("{ours}`{found}`"), nearest_or_all(found, &backticked_words(expected)));
         }
     }
     // What people wrote may have lines too; the hint is the last.
@@ -29,7 +29,7 @@ pub fn reworded(message: &str) -> (String, Option<String>) {
                 Ok(number) if number.is_finite() && !has_two_meanings(text) => Some(format!("remove the quotes: `{text}`")),
                 _ => plainly(text).or_else(|| without_unit(text)),
             });
-            let hint = hint.or_else(|| braces(found, expected).map(str::to_owned));
+            let hint = hint.or_else(|| braces_hint(found, expected).map(str::to_owned));
             return (format!("expected {}, found {}", plain_expected(expected), plain_found(found)), hint);
         }
     }
@@ -60,7 +60,7 @@ pub fn nearest_or_all(found: &str, words: &[&str]) -> Option<String> {
 
 /// The word that somebody who wrote `found` may have meant: one with few other letters, else one that begins like it.
 pub fn nearest<'w>(found: &str, words: &[&'w str]) -> Option<&'w str> {
-    let found: String = found.chars().take(LONGEST).collect::<String>().to_lowercase().replace(['-', ' '], "_");
+    let found: String = found.chars().take(MAX_COMPARED_CHARS).collect::<String>().to_lowercase().replace(['-', ' '], "_");
     let longest = |word: &str| word.len().max(found.len());
     let distance = |word: &&&str| strsim::damerau_levenshtein(&found, &word.to_lowercase());
     let near = |word: &&&str| distance(word) <= (longest(word) / 3).max(1);
@@ -71,7 +71,7 @@ pub fn nearest<'w>(found: &str, words: &[&'w str]) -> Option<&'w str> {
 }
 
 /// Letters of a text that are compared: no word is longer.
-const LONGEST: usize = 100;
+const MAX_COMPARED_CHARS: usize = 100;
 
 /// `` `a`, `b` or `c` ``.
 pub fn list(words: &[&str]) -> String {
@@ -83,12 +83,12 @@ pub fn list(words: &[&str]) -> String {
     }
 }
 
-fn quoted(text: &str) -> Vec<&str> {
+fn backticked_words(text: &str) -> Vec<&str> {
     text.split('`').skip(1).step_by(2).collect()
 }
 
 /// How a table is written where something else was.
-fn braces(found: &str, expected: &str) -> Option<&'static str> {
+fn braces_hint(found: &str, expected: &str) -> Option<&'static str> {
     match (found, expected) {
         ("unit variant", "newtype variant" | "struct variant") => Some("this word takes a value: write `{ word = value }`"),
         (_, "struct Tranches") => Some("for example `tranches = { count = 3, every = \"90 days\" }`"),

@@ -69,33 +69,33 @@ pub fn example(path: &[&str]) -> Option<String> {
 /// The way out for whoever wrote something wrong at a path.
 pub fn way_out(path: &[&str]) -> Option<String> {
     let example = example(path).map(|example| format!("for example `{example}`"));
-    let meaning = || Some(meaning(path)?.trim_end_matches('.').split_whitespace().collect::<Vec<&str>>().join(" "));
+    let meaning = || Some(key_description(path)?.trim_end_matches('.').split_whitespace().collect::<Vec<&str>>().join(" "));
     example.or_else(|| Some(format!("what `{}` says: {}", path.last()?, meaning()?)))
 }
 
 /// Words that say all there is to say at a path, without a value of their own.
 pub fn whole_words(path: &[&str]) -> Vec<&'static str> {
-    shapes(path).into_iter().filter_map(|shape| shape.get("const")?.as_str()).collect()
+    schema_alternatives(path).into_iter().filter_map(|shape| shape.get("const")?.as_str()).collect()
 }
 
 /// Whether a table at a path may have all of these keys at once.
 pub fn may_have(path: &[&str], keys: &[&str]) -> bool {
     let has = |shape: &Value, key: &str| shape.get("properties").is_some_and(|all| all.get(key).is_some());
-    shapes(path).into_iter().any(|shape| keys.iter().all(|key| has(shape, key)))
+    schema_alternatives(path).into_iter().any(|shape| keys.iter().all(|key| has(shape, key)))
 }
 
 /// The description of a key in the schema.
-fn meaning(path: &[&str]) -> Option<&'static str> {
-    described(path).iter().find_map(|shape| shape.get("description")?.as_str())
+fn key_description(path: &[&str]) -> Option<&'static str> {
+    schemas_at_path(path).iter().find_map(|shape| shape.get("description")?.as_str())
 }
 
 /// Every way in which the value at a path may be written.
-fn shapes(path: &[&str]) -> Vec<&'static Value> {
-    described(path).into_iter().flat_map(ways).map(|way| way.shape).collect()
+fn schema_alternatives(path: &[&str]) -> Vec<&'static Value> {
+    schemas_at_path(path).into_iter().flat_map(ways).map(|way| way.shape).collect()
 }
 
 /// What the schema says at a path.
-fn described(path: &[&str]) -> Vec<&'static Value> {
+fn schemas_at_path(path: &[&str]) -> Vec<&'static Value> {
     let below = |shape: &'static Value, word: &str| {
         let other = ["additionalProperties", "items"].into_iter().find_map(|key| shape.get(key).filter(|part| part.is_object()));
         shape.get("properties").and_then(|keys| keys.get(word)).or(other)

@@ -83,7 +83,7 @@ impl Problem {
 
     /// `file:line:column`, both from 1, the column in characters; the file alone without a span.
     pub fn place(&self) -> String {
-        let Some(span) = self.letters() else { return self.file.clone() };
+        let Some(span) = self.span_on_char_boundaries() else { return self.file.clone() };
         let before = &self.text[..span.start];
         let line_start = before.rfind('\n').map_or(0, |newline| newline + 1);
         let line = before.matches('\n').count() + 1;
@@ -108,20 +108,20 @@ impl Problem {
         };
         let renderer = if colour { Renderer::styled() } else { Renderer::plain() };
         let picture = renderer.render(&[group]);
-        let hint = message_line(self.way_out());
+        let hint = message_line(self.hint_or_default());
         let hint = Group::with_title(Level::HELP.with_name("hint").secondary_title(hint.as_str()));
         format!("{picture}\n{}\n", renderer.render(&[hint]))
     }
 
     /// The hint; whoever gets none can still look at how others write it.
-    fn way_out(&self) -> &str {
+    fn hint_or_default(&self) -> &str {
         self.hint
             .as_deref()
             .unwrap_or("`folkmoot new partnership` writes an example, `folkmoot new --experiment` one of an experiment")
     }
 
     /// The span, grown to whole letters of the text.
-    fn letters(&self) -> Option<Range<usize>> {
+    fn span_on_char_boundaries(&self) -> Option<Range<usize>> {
         let span = self.span.as_ref()?;
         let is_letter = |at: &usize| self.text.is_char_boundary(*at);
         let start = (0..=span.start.min(self.text.len())).rev().find(is_letter).unwrap_or(0);
@@ -131,7 +131,7 @@ impl Problem {
 
     /// The line on which the span begins, as it may be shown, and the part of the span on it: a table may go on for pages.
     fn excerpt(&self) -> Option<Excerpt> {
-        let span = self.letters()?;
+        let span = self.span_on_char_boundaries()?;
         let before = &self.text[..span.start];
         let first = before.rfind('\n').map_or(0, |newline| newline + 1);
         let line = self.text[first..].lines().next().unwrap_or_default();
@@ -145,7 +145,7 @@ impl Problem {
     pub fn json(&self) -> Value {
         let parts = self.message.strip_prefix("expected ").and_then(|rest| rest.split_once(", found "));
         let (expected, found) = parts.map_or((None, self.message.as_str()), |(expected, found)| (Some(expected), found));
-        let mut object = json!({ "place": self.place(), "found": found, "expected": expected, "hint": self.way_out() });
+        let mut object = json!({ "place": self.place(), "found": found, "expected": expected, "hint": self.hint_or_default() });
         if self.severity == Severity::Warning {
             object["kind"] = json!(self.flaw);
         }

@@ -18,10 +18,10 @@ pub struct SyntaxHint {
 }
 
 /// A way out for everybody who has not seen such a file before.
-const EXAMPLE: &str = "`folkmoot new partnership` writes a scenario to start from";
+const EXAMPLE_HINT: &str = "`folkmoot new partnership` writes a scenario to start from";
 
-const BEHIND_BACKSLASH: &str = "expected an escape code such as `\\n` after `\\`, found none";
-const PATH: &str = "write a path with `/`, or between single quotes: `'C:\\folder\\members.csv'`";
+const BAD_ESCAPE_MESSAGE: &str = "expected an escape code such as `\\n` after `\\`, found none";
+const PATH_HINT: &str = "write a path with `/`, or between single quotes: `'C:\\folder\\members.csv'`";
 
 /// What was meant where the parser stumbled, with its own words where they are the best there are.
 pub fn syntax_hint(text: &str, at: &Range<usize>, theirs: &str) -> SyntaxHint {
@@ -30,7 +30,7 @@ pub fn syntax_hint(text: &str, at: &Range<usize>, theirs: &str) -> SyntaxHint {
     let syntax_hint =
         |span: Range<usize>, message: &str, hint: &str| SyntaxHint { span, message: message.into(), hint: hint.into() };
     if text.trim_start_matches('\u{feff}').trim_start().starts_with('{') {
-        return syntax_hint(0..0, "expected TOML, found what looks like JSON", EXAMPLE);
+        return syntax_hint(0..0, "expected TOML, found what looks like JSON", EXAMPLE_HINT);
     }
     if let Some((at, _)) = text.match_indices('\r').find(|(at, _)| !text[at + 1..].starts_with('\n')) {
         let hint = "save the file with Unix (LF) or Windows (CRLF) line endings";
@@ -46,13 +46,13 @@ pub fn syntax_hint(text: &str, at: &Range<usize>, theirs: &str) -> SyntaxHint {
         let hint = format!("remove it, or write it as `\\u{code:04x}`");
         return SyntaxHint { span: at.start..at.start + control.len_utf8(), message, hint };
     }
-    if let Some((place, open)) = open_bracket(text, at.start) {
+    if let Some((place, open)) = unclosed_bracket(text, at.start) {
         let close = if open == '[' { ']' } else { '}' };
         let message = format!("expected `{close}` for this `{open}`, found none");
         return syntax_hint(place..place + 1, &message, &format!("write `{close}` where it ends"));
     }
     let first = text[..at.start].rfind('\n').map_or(0, |newline| newline + 1);
-    let line = Line::of(text[first..].lines().next().unwrap_or_default());
+    let line = MaskedLine::new(text[first..].lines().next().unwrap_or_default());
     if theirs.starts_with("duplicate key") {
         let found = format!("`{}` appears twice", text[at.clone()].trim_matches('"'));
         return syntax_hint(at, &found, "remove or rename one of the two");
@@ -63,8 +63,8 @@ pub fn syntax_hint(text: &str, at: &Range<usize>, theirs: &str) -> SyntaxHint {
     let known = [
         ("missing comma", "expected `,` between two values, found none", "write `a, b`"),
         ("extra comma", "expected a value, found a second `,`", "remove the comma"),
-        ("too few unicode", BEHIND_BACKSLASH, PATH),
-        ("missing escaped value", BEHIND_BACKSLASH, PATH),
+        ("too few unicode", BAD_ESCAPE_MESSAGE, PATH_HINT),
+        ("missing escaped value", BAD_ESCAPE_MESSAGE, PATH_HINT),
         ("cannot extend", "expected a table, found a value of this name", "a key has a value or keys of its own, not both"),
     ];
     match known.iter().find(|(start, ..)| theirs.starts_with(start)) {
@@ -74,13 +74,13 @@ pub fn syntax_hint(text: &str, at: &Range<usize>, theirs: &str) -> SyntaxHint {
 }
 
 /// The bracket that is still open at a place where a new key or table begins, or the file ends.
-fn open_bracket(text: &str, until: usize) -> Option<(usize, char)> {
+fn unclosed_bracket(text: &str, until: usize) -> Option<(usize, char)> {
     let mut open: Vec<(usize, char)> = Vec::new();
     let mut first = 0;
     for line in text.split_inclusive('\n').chain([""]) {
-        let code = Line::of(line.trim_end_matches(['\n', '\r'])).code;
+        let code = MaskedLine::new(line.trim_end_matches(['\n', '\r'])).code;
         let words = code.trim();
-        let is_header = words.starts_with('[') && !words.contains([',', '=', BLANK]) && words.contains(char::is_alphabetic);
+        let is_header = words.starts_with('[') && !words.contains([',', '=', STRING_MASK]) && words.contains(char::is_alphabetic);
         let is_key = words
             .split_once('=')
             .is_some_and(|(key, _)| key.trim().chars().all(|letter| letter.is_alphanumeric() || "_-.".contains(letter)));
@@ -107,26 +107,26 @@ fn open_bracket(text: &str, until: usize) -> Option<(usize, char)> {
 }
 
 /// What stands for each byte of a text in quotes.
-const BLANK: char = '\u{1}';
+const STRING_MASK: char = '\u{1}';
 
 /// A line as it is, and the same with every whole text and the comment blanked, byte for byte.
-struct Line<'t> {
+struct MaskedLine<'t> {
     line: &'t str,
     code: String,
 }
 
-type Found = Option<(Range<usize>, String, String)>;
+type LineDiagnosis = Option<(Range<usize>, String, String)>;
 
-impl<'t> Line<'t> {
-    fn of(line: &'t str) -> Line<'t> {
+impl<'t> MaskedLine<'t> {
+    fn new(line: &'t str) -> MaskedLine<'t> {
         let mut code = String::with_capacity(line.len());
         let mut rest = line;
         while let Some(letter) = rest.chars().next() {
             let length = match letter {
                 '#' => break,
-                '"' | '\'' => match end_of_text(rest, letter) {
+                '"' | '\'' => match string_literal_end(rest, letter) {
                     Some(length) => {
-                        code.extend(std::iter::repeat_n(BLANK, length));
+                        code.extend(std::iter::repeat_n(STRING_MASK, length));
                         rest = &rest[length..];
                         continue;
                     }
@@ -137,15 +137,15 @@ impl<'t> Line<'t> {
             code.push_str(&rest[..length]);
             rest = &rest[length..];
         }
-        Line { line, code }
+        MaskedLine { line, code }
     }
 
-    fn syntax_hint(&self, at: usize) -> Found {
-        self.mark().or_else(|| self.header()).or_else(|| self.assignment(at))
+    fn syntax_hint(&self, at: usize) -> LineDiagnosis {
+        self.diagnose_punctuation().or_else(|| self.diagnose_header()).or_else(|| self.diagnose_assignment(at))
     }
 
     /// A sign that belongs to another language, or to a letter.
-    fn mark(&self) -> Found {
+    fn diagnose_punctuation(&self) -> LineDiagnosis {
         let code = &self.code;
         let one = |at: usize, length: usize, message: String, hint: &str| Some((at..at + length, message, hint.to_owned()));
         let is_digit = |letter: Option<&u8>| letter.is_some_and(u8::is_ascii_digit);
@@ -162,7 +162,9 @@ impl<'t> Line<'t> {
         // A blank between digits separates thousands.
         let mut letters =
             code.char_indices().filter(|(at, c)| !(in_number(*at) && is_digit(code.as_bytes().get(at + c.len_utf8()))));
-        if let Some((at, letter, (name, plain))) = letters.find_map(|(at, letter)| Some((at, letter, lookalike(letter)?))) {
+        if let Some((at, letter, (name, plain))) =
+            letters.find_map(|(at, letter)| Some((at, letter, lookalike_character(letter)?)))
+        {
             let message = format!("expected plain characters outside quotes, found {name} (U+{:04X})", u32::from(letter));
             return one(at, letter.len_utf8(), message, &format!("{plain}; word processors and web pages insert this character"));
         }
@@ -182,7 +184,7 @@ impl<'t> Line<'t> {
     }
 
     /// A name in brackets that is not closed, or no name.
-    fn header(&self) -> Found {
+    fn diagnose_header(&self) -> LineDiagnosis {
         let code = self.code.trim();
         let start = self.code.len() - self.code.trim_start().len();
         if !code.starts_with('[') || code.contains(['=', ',']) {
@@ -194,7 +196,7 @@ impl<'t> Line<'t> {
             let hint = format!("write `{open}{}{close}`", code.trim_matches(['[', ']', ' ']));
             return Some((end..end, format!("expected `{close}` after the name of a table, found none"), hint));
         };
-        let is_letter = |letter: char| letter.is_ascii_alphanumeric() || ['_', '-', BLANK].contains(&letter);
+        let is_letter = |letter: char| letter.is_ascii_alphanumeric() || ['_', '-', STRING_MASK].contains(&letter);
         let mut from = start + open.len();
         for name in names.split('.') {
             let word = name.trim();
@@ -208,7 +210,7 @@ impl<'t> Line<'t> {
     }
 
     /// What stands around the place of a line that should be `key = value`.
-    fn assignment(&self, at: usize) -> Found {
+    fn diagnose_assignment(&self, at: usize) -> LineDiagnosis {
         let code = &self.code;
         let Some(equals) = code.find('=') else {
             let words = code.trim();
@@ -219,15 +221,15 @@ impl<'t> Line<'t> {
             let start = code.len() - code.trim_start().len();
             let written = &self.line[start..start + words.len()];
             let hint = match words.split_once(' ').map(|(key, value)| (key, value.trim(), written[key.len()..].trim())) {
-                Some((key, value, number)) if value.starts_with(BLANK) || number.parse::<f64>().is_ok() => {
+                Some((key, value, number)) if value.starts_with(STRING_MASK) || number.parse::<f64>().is_ok() => {
                     format!("write `{key} = {number}`")
                 }
                 Some((key, value, text)) if !value.contains(' ') => format!("write `{key} = \"{text}\"`"),
-                _ => format!("{EXAMPLE}: one `key = value` on each line"),
+                _ => format!("{EXAMPLE_HINT}: one `key = value` on each line"),
             };
             return Some((start..start + words.len(), format!("expected `key = value`, found `{}`", self.line.trim()), hint));
         };
-        let (from, to) = self.around(equals, at);
+        let (from, to) = self.value_bounds(equals, at);
         let value = code[from..to].trim();
         let start = from + code[from..].len() - code[from..].trim_start().len();
         let span = start.min(to)..start.min(to) + value.len();
@@ -241,13 +243,13 @@ impl<'t> Line<'t> {
         let number = without_unit(written).filter(|_| is_counted(key) && plainly(written).is_none());
         let (message, hint) = match number {
             Some(hint) => (format!("expected a number, found `{written}`"), hint),
-            None => wanted(value, written)?,
+            None => diagnose_value(value, written)?,
         };
         Some((span, message, hint))
     }
 
     /// The value that the place belongs to: all behind the equals sign, or a part of a list or table.
-    fn around(&self, equals: usize, at: usize) -> (usize, usize) {
+    fn value_bounds(&self, equals: usize, at: usize) -> (usize, usize) {
         let code = &self.code;
         if !code[equals + 1..].trim_start().starts_with(['[', '{']) {
             return (equals + 1, code.len());
@@ -264,7 +266,7 @@ impl<'t> Line<'t> {
 }
 
 /// Returns the name of a character that looks like a plain one or like none, and what to do about it.
-fn lookalike(letter: char) -> Option<(&'static str, &'static str)> {
+fn lookalike_character(letter: char) -> Option<(&'static str, &'static str)> {
     Some(match letter {
         '\u{A0}' | '\u{202F}' | '\u{2007}' => ("a no-break space", "replace it with an ordinary space"),
         '\u{2000}'..='\u{200A}' | '\u{3000}' => ("a typographic space", "replace it with an ordinary space"),
@@ -276,7 +278,7 @@ fn lookalike(letter: char) -> Option<(&'static str, &'static str)> {
 }
 
 /// What is wrong with a value, of which `code` has its texts blanked; `None` if it seems to be one.
-fn wanted(code: &str, written: &str) -> Option<(String, String)> {
+fn diagnose_value(code: &str, written: &str) -> Option<(String, String)> {
     let number = code.replace(['_', ' '], "");
     let message = |expected: &str| format!("expected {expected}, found `{written}`");
     let is_plain = code.replace('_', "").parse::<f64>().is_ok();
@@ -313,7 +315,7 @@ fn is_digits(text: &str) -> bool {
 }
 
 /// Bytes of the text in quotes that the line begins with; `None` if it does not end there.
-fn end_of_text(line: &str, quote: char) -> Option<usize> {
+fn string_literal_end(line: &str, quote: char) -> Option<usize> {
     let mut escaped = false;
     for (at, letter) in line.char_indices().skip(1) {
         if letter == quote && !escaped {

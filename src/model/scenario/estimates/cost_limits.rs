@@ -16,11 +16,11 @@ impl Scenario {
     pub(crate) fn gaps(&self, is_thorough: bool) -> Vec<Defect> {
         let mut found = Vec::new();
         for (idx, kind) in self.kinds.iter().enumerate() {
-            let mut limits: Vec<Money> = kind.route.iter().flat_map(limits_of).flatten().chain([NO_LIMIT]).collect();
+            let mut limits: Vec<Money> = kind.route.iter().flat_map(cost_limits).flatten().chain([NO_LIMIT]).collect();
             limits.sort_unstable();
             // Costs from above one limit up to the next take the same way.
             let mut ways: Vec<(Money, Vec<usize>)> =
-                limits.iter().rev().map(|up_to| (*up_to, way(&kind.route, *up_to))).collect();
+                limits.iter().rev().map(|up_to| (*up_to, stages_for_cost(&kind.route, *up_to))).collect();
             ways.dedup_by(|cheaper, dearer| cheaper.1 == dearer.1);
             ways.reverse();
             for (at, (up_to, stages)) in ways.iter().enumerate().filter(|_| limits.len() > 1) {
@@ -31,11 +31,11 @@ impl Scenario {
                 let is_dropped = |stage: &Stage| stage.guard.cost_above.is_some() && stage.guard.cost_at_most == above;
                 let is_open_above = stages.is_empty() || kind.route.iter().any(is_dropped);
                 let is_hole = below.is_some_and(has_more) && ways.get(at + 1).map_or(is_open_above, has_more);
-                let asks = |source: &Source| source.kind.idx() == idx && self.may_ask(source, above, *up_to);
+                let asks = |source: &Source| source.kind.idx() == idx && self.may_propose_in_range(source, above, *up_to);
                 // Beside an overlap the right number of stages looks like too few.
                 let is_hole = is_thorough && is_hole && (stages.is_empty() || kind.overlaps(&self.currency).is_empty());
                 if is_hole || stages.is_empty() && self.sources.iter().any(asks) {
-                    found.push(gap(kind, &self.currency, above, *up_to, stages.is_empty()));
+                    found.push(gap_defect(kind, &self.currency, above, *up_to, stages.is_empty()));
                 }
             }
         }
@@ -43,7 +43,7 @@ impl Scenario {
     }
 
     /// Whether a stream is expected to ask for a cost between two limits in a run.
-    fn may_ask(&self, source: &Source, above: Option<Money>, up_to: Money) -> bool {
+    fn may_propose_in_range(&self, source: &Source, above: Option<Money>, up_to: Money) -> bool {
         let ideas = source.per_day * self.clock.days(self.horizon);
         let rarest = 1.0 / (1.0 + ideas.max(1.0));
         let (least, most) = (source.cost.quantile(rarest), source.cost.quantile(1.0 - rarest));
@@ -58,17 +58,17 @@ impl Kind {
         let route = &self.route;
         let begins_at = |limit| route.iter().any(|stage| stage.guard.cost_above == Some(limit));
         let ends_at = |limit| route.iter().any(|stage| stage.guard.cost_at_most == Some(limit));
-        let decides = |at: &usize| route[*at].mechanism.asks() != Asks::Nothing && limits_of(&route[*at]) != [None; 2];
+        let decides = |at: &usize| route[*at].mechanism.asks() != Asks::Nothing && cost_limits(&route[*at]) != [None; 2];
         let overlap = |(idx, lower): (usize, &Stage)| {
             let top = lower.guard.cost_at_most?;
-            let stages: Vec<usize> = way(route, top).into_iter().filter(decides).collect();
+            let stages: Vec<usize> = stages_for_cost(route, top).into_iter().filter(decides).collect();
             let takes_over = |at: &&usize| {
                 let Guard { cost_above: floor, cost_at_most, .. } = route[**at].guard;
                 let is_loose = !begins_at(top) || floor > lower.guard.cost_above && !floor.is_some_and(ends_at);
                 floor >= lower.guard.cost_above && cost_at_most.unwrap_or(NO_LIMIT) > top && is_loose
             };
             let at = *stages.iter().find(takes_over).filter(|_| stages.contains(&idx))?;
-            let (upper, costs) = (&route[at].name, costs(currency, route[at].guard.cost_above, top));
+            let (upper, costs) = (&route[at].name, describe_cost_range(currency, route[at].guard.cost_above, top));
             let message = format!("limits overlap: a proposal that costs {costs} needs both `{}` and `{upper}`", lower.name);
             let hint = format!(
                 "if one is enough, write `cost_above = {}` here, or lower the upper limit of `{}`",
@@ -81,11 +81,11 @@ impl Kind {
     }
 }
 
-fn gap(Kind { name, route, .. }: &Kind, currency: &str, above: Option<Money>, up_to: Money, is_undecided: bool) -> Defect {
+fn gap_defect(Kind { name, route, .. }: &Kind, currency: &str, above: Option<Money>, up_to: Money, is_undecided: bool) -> Defect {
     let borders =
         |stage: &Stage| if above.is_some() { stage.guard.cost_at_most == above } else { stage.guard.cost_above == Some(up_to) };
     let place = route.iter().position(borders).unwrap_or_default();
-    let costs = costs(currency, above, up_to);
+    let costs = describe_cost_range(currency, above, up_to);
     let message = match is_undecided {
         true => format!("`{name}` accepts a proposal that costs {costs} without a decision"),
         false if up_to == NO_LIMIT => format!("a proposal that costs {costs} passes fewer stages than a slightly cheaper one"),
@@ -101,19 +101,19 @@ fn gap(Kind { name, route, .. }: &Kind, currency: &str, above: Option<Money>, up
 }
 
 /// `more than 10 and up to 20`.
-fn costs(currency: &str, above: Option<Money>, up_to: Money) -> String {
+fn describe_cost_range(currency: &str, above: Option<Money>, up_to: Money) -> String {
     let above = above.map(|above| format!("more than {}", exact_money(currency, above)));
     let up_to = (up_to < NO_LIMIT).then(|| format!("up to {}", exact_money(currency, up_to)));
     let limits: Vec<String> = above.into_iter().chain(up_to).collect();
     if limits.is_empty() { "anything".into() } else { limits.join(" and ") }
 }
 
-fn limits_of(stage: &Stage) -> [Option<Money>; 2] {
+fn cost_limits(stage: &Stage) -> [Option<Money>; 2] {
     [stage.guard.cost_above, stage.guard.cost_at_most]
 }
 
 /// The stages that what costs this passes in order, but for pauses that everything makes.
-fn way(route: &Route, cost: Money) -> Vec<usize> {
+fn stages_for_cost(route: &Route, cost: Money) -> Vec<usize> {
     let (mut stages, mut step) = (Vec::new(), route::begin(route, cost));
     while let Step::Enter(id) = step {
         let stage = &route[id.idx()];

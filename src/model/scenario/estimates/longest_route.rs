@@ -13,7 +13,7 @@ impl Scenario {
 
     fn longest_stage(&self, stage: &Stage) -> Ticks {
         let meeting = match stage.decider {
-            Decider::Body(body) if stage.at_meeting => self.between_meetings(body),
+            Decider::Body(body) if stage.at_meeting => self.meeting_interval(body),
             Decider::Body(_) | Decider::OwnCell | Decider::Nobody => Ticks(0),
         };
         let once = stage.mechanism.longest_clock().or(stage.mechanism.wakes()).or(stage.lapses_after).unwrap_or(meeting)
@@ -33,11 +33,11 @@ impl Scenario {
             (Judge::Body(body), _) | (Judge::OtherMembers, Decider::Body(body)) => Some(body),
             (Judge::OtherMembers, Decider::OwnCell | Decider::Nobody) => None,
         };
-        let meeting = judges.map(|body| self.between_meetings(body)).filter(|every| every.0 > 0);
+        let meeting = judges.map(|body| self.meeting_interval(body)).filter(|every| every.0 > 0);
         stage.judging.or(meeting).unwrap_or(self.judging)
     }
 
-    fn between_meetings(&self, body: BodyId) -> Ticks {
+    fn meeting_interval(&self, body: BodyId) -> Ticks {
         self.bodies[body.idx()].meets.as_ref().map_or(Ticks(0), |meets| meets.every)
     }
 }

@@ -29,7 +29,7 @@ impl Scenario {
             Pays::Work(_) | Pays::AtOnce => true,
             Pays::Nothing | Pays::Budgets => false,
         };
-        let daily: f64 = self.sources.iter().filter(costs).map(|source| self.asked_per_day(source)).sum();
+        let daily: f64 = self.sources.iter().filter(costs).map(|source| self.daily_requested_cost(source)).sum();
         let months = |days: f64| days / MONTH_DAYS;
         Outlook {
             loads,
@@ -41,12 +41,12 @@ impl Scenario {
     fn cell_load(&self, idx: usize) -> f64 {
         let cell = &self.cells[idx];
         let own = |source: &&Source| source.cell().map(CellId::idx) == Some(idx);
-        let asked: f64 = self.sources.iter().filter(own).map(|source| self.asked_per_day(source)).sum();
+        let asked: f64 = self.sources.iter().filter(own).map(|source| self.daily_requested_cost(source)).sum();
         asked / (cell.day_rate * cell.skill * f64::from(self.groups[cell.group.idx()].count))
     }
 
     /// Money that a stream asks for, major units a day.
-    fn asked_per_day(&self, source: &Source) -> f64 {
+    fn daily_requested_cost(&self, source: &Source) -> f64 {
         if source.per_day > 0.0 { source.per_day * submitted_by(self, source).0 * source.cost.moments().0.max(0.0) } else { 0.0 }
     }
 

@@ -25,18 +25,18 @@ pub const MOST_VALUES: u64 = 200_000;
 pub const MOST_RUNS: u64 = 100_000_000;
 
 /// Bytes of a run that is asked for next to nothing, and of each thing that it is asked for. `tests/it/alloc.rs` measures them.
-const OF_RUN: f64 = 100e3;
-const OF_PARTY: f64 = 250.0;
+const BYTES_PER_RUN: f64 = 100e3;
+const BYTES_PER_MEMBER: f64 = 250.0;
 /// A party, for each open proposal that it may read: alone, or from a desk that holds all of them.
-const OF_READER: f64 = 20.0;
-const OF_SHARER: f64 = 60.0;
+const BYTES_PER_LONE_READER: f64 = 20.0;
+const BYTES_PER_SHARING_READER: f64 = 60.0;
 /// A party, for each body and way of weighing in which it may have a seat.
-const OF_SEAT: f64 = 16.0;
-const OF_PROPOSAL: f64 = 200.0;
+const BYTES_PER_SEAT: f64 = 16.0;
+const BYTES_PER_PROPOSAL: f64 = 200.0;
 /// A proposal, while it is in its route.
-const OF_OPEN: f64 = 1.5e3;
+const BYTES_PER_OPEN_PROPOSAL: f64 = 1.5e3;
 /// A metric at a reporting date.
-const OF_VALUE: f64 = 20.0;
+const BYTES_PER_VALUE: f64 = 20.0;
 
 /// What one run asks for, as far as it can be told before.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -69,19 +69,20 @@ impl Demand {
     pub(in crate::scenario) fn of(scenario: &Scenario, dated: usize) -> Demand {
         let parties: u64 = scenario.groups.iter().map(|group| u64::from(group.count)).sum();
         let dates = scenario.horizon.0.div_ceil(scenario.report_every.0.max(1));
-        let demand = Demand { parties, streams: streams(scenario), dates, dated, memory: [0.0; 3] };
+        let demand = Demand { parties, streams: proposal_streams(scenario), dates, dated, memory: [0.0; 3] };
         // Where the pull of funders is measured, everything lives twice.
         let worlds = if scenario.organisation.leverage.measured { 2.0 } else { 1.0 };
         let open = demand.open();
         // Chance has more of them open on some day.
         let most_open = open + 3.0 * folkmoot_base::math::sqrt(open) + 1.0;
-        let of_party = OF_PARTY + OF_SEAT * ways_to_weigh(scenario);
-        let reading = |group: &Group| f64::from(group.count) * if group.alone { OF_READER } else { OF_SHARER };
+        let of_party = BYTES_PER_MEMBER + BYTES_PER_SEAT * count_weightings(scenario);
+        let reading =
+            |group: &Group| f64::from(group.count) * if group.alone { BYTES_PER_LONE_READER } else { BYTES_PER_SHARING_READER };
         let reading: f64 = scenario.groups.iter().map(reading).sum();
         let memory = [
             worlds * (of_party * parties as f64 + most_open * reading),
-            worlds * (OF_PROPOSAL * demand.proposals() + OF_OPEN * most_open),
-            OF_VALUE * demand.values() as f64 + worlds * OF_RUN,
+            worlds * (BYTES_PER_PROPOSAL * demand.proposals() + BYTES_PER_OPEN_PROPOSAL * most_open),
+            BYTES_PER_VALUE * demand.values() as f64 + worlds * BYTES_PER_RUN,
         ];
         Demand { memory, ..demand }
     }
@@ -109,11 +110,11 @@ impl Demand {
 
 /// Whether so many proposals in their route take more memory than a run may: queues that grow for ever, which no forecast sees.
 pub fn overflows(parties: u64, open: usize) -> bool {
-    (OF_OPEN + OF_READER * parties as f64) * open as f64 > MOST_MEMORY
+    (BYTES_PER_OPEN_PROPOSAL + BYTES_PER_LONE_READER * parties as f64) * open as f64 > MOST_MEMORY
 }
 
 /// Pairs of a body that decides and a way to weigh its seats: each has a weight for everybody.
-fn ways_to_weigh(scenario: &Scenario) -> f64 {
+fn count_weightings(scenario: &Scenario) -> f64 {
     let mut ways = Vec::new();
     for source in &scenario.sources {
         for stage in &scenario.kinds[source.kind.idx()].route {
@@ -127,7 +128,7 @@ fn ways_to_weigh(scenario: &Scenario) -> f64 {
     ways.len() as f64
 }
 
-fn streams(scenario: &Scenario) -> Vec<Stream> {
+fn proposal_streams(scenario: &Scenario) -> Vec<Stream> {
     let days = |length: Ticks| scenario.clock.days(length);
     let horizon = days(scenario.horizon);
     // As many are open at a time as come while one goes its way.

@@ -10,7 +10,7 @@ use folkmoot_base::units::{BodyId, Money, StageId, Ticks, gcd};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Days of the calendar, times stages and revisions, that are walked at most.
-const MOST_STEPS: u64 = 200_000;
+const MAX_STEPS: u64 = 200_000;
 
 /// Bounds on the time from the submission of a request, while no body is empty.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -60,29 +60,29 @@ impl Scenario {
             recesses: BTreeSet::new(),
         };
         // A walk without dates finds out which calendars there are on the way.
-        let mut bounds = walk.bounds(1);
-        if walk.cycle.saturating_mul(walk.n_steps) <= MOST_STEPS {
+        let mut bounds = walk.duration_bounds(1);
+        if walk.cycle.saturating_mul(walk.n_steps) <= MAX_STEPS {
             walk.is_dated = true;
-            bounds = walk.bounds(walk.cycle);
+            bounds = walk.duration_bounds(walk.cycle);
         }
         bounds
     }
 }
 
 /// The end of a stage: the tick of its verdict, and that on which the next can open.
-type Close = (u64, u64);
+type StageEnd = (u64, u64);
 
 /// What a clock decides is known in the morning, and the next stage opens at once.
-fn morning(tick: u64) -> Close {
+fn ends_in_morning(tick: u64) -> StageEnd {
     (tick, tick)
 }
 
 /// What members decide is known in the evening.
-fn evening(tick: u64) -> Close {
+fn ends_in_evening(tick: u64) -> StageEnd {
     (tick, tick + 1)
 }
 
-fn after(tick: u64, length: Ticks) -> u64 {
+fn tick_after(tick: u64, length: Ticks) -> u64 {
     tick + u64::from(length.0)
 }
 
@@ -103,17 +103,17 @@ struct Timetable<'s> {
 }
 
 impl Timetable<'_> {
-    fn bounds(&mut self, n_starts: u64) -> Timing {
+    fn duration_bounds(&mut self, n_starts: u64) -> Timing {
         let ticks = |length: u64| Ticks(u32::try_from(length).unwrap_or(u32::MAX));
         self.is_late = false;
-        let best = (0..n_starts).filter_map(|start| self.walk(start).ok().flatten()).min().map(ticks);
+        let best = (0..n_starts).filter_map(|start| self.route_duration(start).ok().flatten()).min().map(ticks);
         self.is_late = true;
-        let worst = (0..n_starts).try_fold(0, |worst, start| Ok(self.walk(start)?.unwrap_or(0).max(worst))).map(ticks);
+        let worst = (0..n_starts).try_fold(0, |worst, start| Ok(self.route_duration(start)?.unwrap_or(0).max(worst))).map(ticks);
         Timing { best, worst, unless: self.unless.clone(), recesses: self.recesses.clone() }
     }
 
     /// Ticks until the first acceptance, or until the last decision.
-    fn walk(&mut self, start: u64) -> Result<Option<u64>, StageId> {
+    fn route_duration(&mut self, start: u64) -> Result<Option<u64>, StageId> {
         let route = &self.kind.route;
         let Step::Enter(first) = route::begin(route, self.cost) else { return Ok(Some(0)) };
         let extreme = if self.is_late { u64::max } else { u64::min };
@@ -122,14 +122,14 @@ impl Timetable<'_> {
         while let Some(((revisions, at), comes)) = due.pop_first() {
             self.n_steps += 1;
             let (id, stage) = (StageId(at), &route[usize::from(at)]);
-            let opens = stage.one_per.map_or(comes, |period| self.last_of(period, comes) + 1);
-            let latest = if self.is_late { Some(self.latest(stage, opens).ok_or(id)?) } else { None };
+            let opens = stage.one_per.map_or(comes, |period| self.period_end(period, comes) + 1);
+            let latest = if self.is_late { Some(self.latest_end(stage, opens).ok_or(id)?) } else { None };
             for ending in Ending::ALL {
-                let Some(earliest) = self.earliest(stage, opens, ending) else { continue };
+                let Some(earliest) = self.earliest_end(stage, opens, ending) else { continue };
                 let (decided, next) = latest.unwrap_or(earliest);
                 let (place, comes) = match route::advance(route, id, ending, self.cost, revisions) {
                     Step::Enter(to) | Step::Escalate(to) => ((revisions, to.0), next),
-                    Step::Revise(to, takes) => ((revisions + 1, to.0), after(next, takes)),
+                    Step::Revise(to, takes) => ((revisions + 1, to.0), tick_after(next, takes)),
                     Step::Rejected | Step::Lapsed | Step::Withdrawn if !self.is_late => continue,
                     Step::Passed | Step::Rejected | Step::Lapsed | Step::Withdrawn => {
                         end = Some(end.map_or(decided, |end| extreme(end, decided)));
@@ -146,76 +146,77 @@ impl Timetable<'_> {
     }
 
     /// `None` if it never ends so.
-    fn earliest(&mut self, stage: &Stage, opens: u64, ending: Ending) -> Option<Close> {
+    fn earliest_end(&mut self, stage: &Stage, opens: u64, ending: Ending) -> Option<StageEnd> {
         let (rule, tempo) = (&stage.mechanism, stage.mechanism.tempo(stage.at_meeting));
         let soonest = tempo.soonest[ending as usize].filter(|soonest| stage.lapses_after.is_none_or(|limit| *soonest <= limit));
         // Without the proposer there may be too few to pass it, which is known before they meet.
         let waits = tempo.is_settled_by_meeting && (ending == Ending::Pass || !stage.recuses_proposer);
         let by_rule = soonest.map(|soonest| match tempo.deadline {
-            Some(every) if rule.is_joint() => morning(self.last_of(every, opens) + 1),
+            Some(every) if rule.is_joint() => ends_in_morning(self.period_end(every, opens) + 1),
             deadline => {
-                let meeting = if waits { self.meeting(stage.decider.body(self.own), opens) } else { None };
+                let meeting = if waits { self.next_meeting(stage.decider.body(self.own), opens) } else { None };
                 let spoken = meeting.unwrap_or(opens);
-                let stands = if ending == Ending::Block { self.ruling(stage, spoken) } else { None };
-                let close = evening(spoken).max(morning(after(opens, soonest)));
-                let close = deadline.map_or(close, |deadline| close.min(morning(after(opens, deadline))));
-                stands.map_or(close, |stands| close.max(evening(stands)))
+                let stands = if ending == Ending::Block { self.ruling_tick(stage, spoken) } else { None };
+                let close = ends_in_evening(spoken).max(ends_in_morning(tick_after(opens, soonest)));
+                let close = deadline.map_or(close, |deadline| close.min(ends_in_morning(tick_after(opens, deadline))));
+                stands.map_or(close, |stands| close.max(ends_in_evening(stands)))
             }
         });
-        let by_limit = stage.lapses_after.filter(|_| ending == Ending::Lapse).map(|limit| morning(after(opens, limit)));
+        let by_limit =
+            stage.lapses_after.filter(|_| ending == Ending::Lapse).map(|limit| ends_in_morning(tick_after(opens, limit)));
         by_rule.into_iter().chain(by_limit).min()
     }
 
     /// `None` if it can stay open for ever.
-    fn latest(&mut self, stage: &Stage, opens: u64) -> Option<Close> {
+    fn latest_end(&mut self, stage: &Stage, opens: u64) -> Option<StageEnd> {
         let (rule, tempo) = (&stage.mechanism, stage.mechanism.tempo(stage.at_meeting));
         self.unless.extend(tempo.unless);
         self.unless.extend((stage.at_a_time.is_some() || stage.one_per.is_some()).then_some(Timing::QUEUE));
-        let limit = stage.lapses_after.map(|limit| morning(after(opens, limit)));
+        let limit = stage.lapses_after.map(|limit| ends_in_morning(tick_after(opens, limit)));
         let spoken = match tempo.deadline {
-            Some(every) if rule.is_joint() => morning(self.last_of(every, opens) + 1),
-            Some(deadline) => morning(after(opens, deadline)),
+            Some(every) if rule.is_joint() => ends_in_morning(self.period_end(every, opens) + 1),
+            Some(deadline) => ends_in_morning(tick_after(opens, deadline)),
             None if limit.is_some() || !tempo.is_settled_by_meeting => return limit,
             None => {
-                self.may_adjourn(stage.decider.body(self.own)?);
+                self.note_adjournment(stage.decider.body(self.own)?);
                 self.unless.extend((stage.judge != Judge::Nobody).then_some("new objections come while one is judged"));
-                let meeting = self.meeting(stage.decider.body(self.own), opens)?;
-                evening(meeting).max(morning(after(opens, rule.wakes().unwrap_or(Ticks(0)))))
+                let meeting = self.next_meeting(stage.decider.body(self.own), opens)?;
+                ends_in_evening(meeting).max(ends_in_morning(tick_after(opens, rule.wakes().unwrap_or(Ticks(0)))))
             }
         };
-        let ruling = if spoken.1 > opens { self.ruling(stage, spoken.1 - 1) } else { None };
-        let close = ruling.map_or(spoken, evening);
+        let ruling = if spoken.1 > opens { self.ruling_tick(stage, spoken.1 - 1) } else { None };
+        let close = ruling.map_or(spoken, ends_in_evening);
         let (decided, next) = limit.map_or(close, |limit| close.min(limit));
-        let appeals = u64::from(tempo.appeals.0) * after(next - opens, tempo.appeals.1);
+        let appeals = u64::from(tempo.appeals.0) * tick_after(next - opens, tempo.appeals.1);
         Some((decided + appeals, next + appeals))
     }
 
     /// When an objection of this tick is ruled on; `None` without judges.
-    fn ruling(&mut self, stage: &Stage, raised: u64) -> Option<u64> {
+    fn ruling_tick(&mut self, stage: &Stage, raised: u64) -> Option<u64> {
         let judges = stage.judges(self.own)?;
-        let meeting = if stage.judging.is_none() { self.meeting(Some(judges), raised + 1) } else { None };
+        let meeting = if stage.judging.is_none() { self.next_meeting(Some(judges), raised + 1) } else { None };
         match (meeting, stage.lapses_after) {
-            (Some(_), None) => self.may_adjourn(judges),
+            (Some(_), None) => self.note_adjournment(judges),
             // They may put it off until it lapses, and no longer.
-            (Some(_), Some(limit)) if self.is_late => return Some(after(raised, limit)),
+            (Some(_), Some(limit)) if self.is_late => return Some(tick_after(raised, limit)),
             _ => {}
         }
-        meeting.or(Some(after(raised, stage.judging.unwrap_or(self.scenario.judging).max(Ticks(1)))))
+        meeting.or(Some(tick_after(raised, stage.judging.unwrap_or(self.scenario.judging).max(Ticks(1)))))
     }
 
-    fn may_adjourn(&mut self, body: BodyId) {
+    fn note_adjournment(&mut self, body: BodyId) {
         self.unless.insert(Timing::ADJOURNMENT);
         self.recesses.extend(self.scenario.bodies[body.idx()].meets.as_ref().map(|meets| meets.every));
     }
 
     /// The first meeting of a body from a tick on; `None` if it has none.
-    fn meeting(&mut self, body: Option<BodyId>, from: u64) -> Option<u64> {
+    fn next_meeting(&mut self, body: Option<BodyId>, from: u64) -> Option<u64> {
         let every = self.scenario.bodies[body?.idx()].meets.as_ref()?.every;
-        Some(self.last_of(every, from))
+        Some(self.period_end(every, from))
     }
 
     /// The last tick of the period under way.
-    fn last_of(&mut self, period: Ticks, tick: u64) -> u64 {
+    fn period_end(&mut self, period: Ticks, tick: u64) -> u64 {
         let period = u64::from(period.0.max(1));
         self.cycle = (self.cycle / gcd(self.cycle, period)).saturating_mul(period);
         match (self.is_dated, self.is_late) {

@@ -75,7 +75,7 @@ enum LawTable {
 }
 
 impl LawTable {
-    fn meaning<E: Error>(self) -> Result<Law, E> {
+    fn into_law<E: Error>(self) -> Result<Law, E> {
         let law = match self {
             LawTable::Uniform([low, high]) if low.0 > high.0 => {
                 return Err(E::custom(format!("expected two bounds in order, found {} before {}", low.0, high.0)));
@@ -89,7 +89,7 @@ impl LawTable {
         Ok(Law(law))
     }
 
-    fn of(law: Distribution) -> Option<LawTable> {
+    fn from_distribution(law: Distribution) -> Option<LawTable> {
         Some(match law {
             Distribution::Fixed(_) => return None,
             Distribution::Uniform { low, high } => LawTable::Uniform([Number(low), Number(high)]),
@@ -103,16 +103,16 @@ impl LawTable {
     }
 }
 
-fn number<E: Error>(found: f64) -> Result<Law, E> {
+fn fixed_law<E: Error>(found: f64) -> Result<Law, E> {
     Number::new(found).map(|number| Law(Distribution::Fixed(number.0))).ok_or_else(|| outside(found, "a number or a law"))
 }
 
-fn table<'de, A: MapAccess<'de>>(mut map: A) -> Result<Law, A::Error> {
+fn read_law_table<'de, A: MapAccess<'de>>(mut map: A) -> Result<Law, A::Error> {
     let law = LawTable::deserialize(MapAccessDeserializer::new(&mut map))?;
     if map.next_key::<IgnoredAny>()?.is_some() {
         return Err(A::Error::custom("expected one law, found more than one"));
     }
-    law.meaning()
+    law.into_law()
 }
 
 struct LawVisitor;
@@ -123,13 +123,13 @@ impl<'de> Visitor<'de> for LawVisitor {
         out.write_str("a number, or a distribution such as `{ normal = { mean = 0.4, sd = 0.1 } }`")
     }
     fn visit_i64<E: Error>(self, found: i64) -> Result<Law, E> {
-        number(found as f64)
+        fixed_law(found as f64)
     }
     fn visit_f64<E: Error>(self, found: f64) -> Result<Law, E> {
-        number(found)
+        fixed_law(found)
     }
     fn visit_map<A: MapAccess<'de>>(self, map: A) -> Result<Law, A::Error> {
-        table(map)
+        read_law_table(map)
     }
 }
 
@@ -144,13 +144,13 @@ impl<'de> Visitor<'de> for AttentionVisitor {
         self.visit_f64(found as f64)
     }
     fn visit_f64<E: Error>(self, found: f64) -> Result<Attention, E> {
-        if found < 0.0 { Err(Rate::refused(&found)) } else { number(found).map(Attention::Law) }
+        if found < 0.0 { Err(Rate::refused(&found)) } else { fixed_law(found).map(Attention::Law) }
     }
     fn visit_str<E: Error>(self, text: &str) -> Result<Attention, E> {
         Rate::parse(text).map(Attention::Rate).ok_or_else(|| Rate::refused(&format_args!("`{text}`")))
     }
     fn visit_map<A: MapAccess<'de>>(self, map: A) -> Result<Attention, A::Error> {
-        table(map).map(Attention::Law)
+        read_law_table(map).map(Attention::Law)
     }
 }
 
@@ -162,7 +162,7 @@ impl<'de> Deserialize<'de> for Law {
 
 impl Serialize for Law {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        match LawTable::of(self.0) {
+        match LawTable::from_distribution(self.0) {
             Some(table) => table.serialize(serializer),
             None => write_number(self.0.median(), serializer),
         }

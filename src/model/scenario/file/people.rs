@@ -77,7 +77,7 @@ macro_rules! people {
             #[must_use]
             pub fn over(self, archetype: Traits) -> Traits {
                 let filled = Traits { $($key: self.$key.or(archetype.$key),)* };
-                let renewal = filled.renewal.or(filled.exit_threshold.map(renewal));
+                let renewal = filled.renewal.or(filled.exit_threshold.map(default_renewal));
                 Traits { renewal, purse: filled.purse.filter(|purse| purse.0 > 0.0), ..filled }
             }
         }
@@ -243,7 +243,7 @@ pub struct MemberFile {
 }
 
 /// A funder keeps its next tranche a little before it would leave. Where the law has no mean, its median stands in.
-fn renewal(exit_threshold: Law) -> Number {
+fn default_renewal(exit_threshold: Law) -> Number {
     let (mean, _) = exit_threshold.0.moments();
     let middle = if mean.is_finite() { mean } else { exit_threshold.0.median() };
     // Six decimals: no more than a person would write.

@@ -23,7 +23,7 @@ impl TokenAmount {
     pub const EXPECTED: &'static str = "a number of at least 0";
 
     /// Digits of the longest: more than anybody has needed.
-    const MOST_DIGITS: usize = 60;
+    const MAX_DIGITS: usize = 60;
 
     /// Reads plain digits, perhaps with a point among them.
     pub fn parse(text: &str) -> Option<TokenAmount> {
@@ -32,7 +32,7 @@ impl TokenAmount {
         let fraction = fraction.trim_end_matches('0');
         let digits = [whole, fraction].concat();
         let sound =
-            !whole.is_empty() && digits.len() <= TokenAmount::MOST_DIGITS && digits.bytes().all(|byte| byte.is_ascii_digit());
+            !whole.is_empty() && digits.len() <= TokenAmount::MAX_DIGITS && digits.bytes().all(|byte| byte.is_ascii_digit());
         let digits = sound.then(|| digits.parse().ok()).flatten()?;
         Some(TokenAmount { digits, places: u32::try_from(fraction.len()).ok()? })
     }
@@ -74,23 +74,23 @@ impl fmt::Display for TokenAmount {
     }
 }
 
-fn read<E: Error>(text: &str) -> Result<TokenAmount, E> {
+fn parse_amount<E: Error>(text: &str) -> Result<TokenAmount, E> {
     TokenAmount::parse(text).ok_or_else(|| E::custom(format!("expected {}, found {text}", TokenAmount::EXPECTED)))
 }
 
 impl<'de> Deserialize<'de> for TokenAmount {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        struct HeldVisitor;
-        impl Visitor<'_> for HeldVisitor {
+        struct TokenAmountVisitor;
+        impl Visitor<'_> for TokenAmountVisitor {
             type Value = TokenAmount;
             fn expecting(&self, out: &mut fmt::Formatter) -> fmt::Result {
                 out.write_str(TokenAmount::EXPECTED)
             }
             fn visit_i64<E: Error>(self, number: i64) -> Result<TokenAmount, E> {
-                read(&number.to_string())
+                parse_amount(&number.to_string())
             }
             fn visit_u64<E: Error>(self, number: u64) -> Result<TokenAmount, E> {
-                read(&number.to_string())
+                parse_amount(&number.to_string())
             }
             /// The file format ends at 64 bits.
             fn visit_i128<E: Error>(self, number: i128) -> Result<TokenAmount, E> {
@@ -98,18 +98,18 @@ impl<'de> Deserialize<'de> for TokenAmount {
                 Err(E::custom(format!("expected a number of at most 18 digits, found {number}\n{hint}")))
             }
             fn visit_f64<E: Error>(self, number: f64) -> Result<TokenAmount, E> {
-                read(&number.to_string())
+                parse_amount(&number.to_string())
             }
             fn visit_str<E: Error>(self, text: &str) -> Result<TokenAmount, E> {
                 match plainly(text) {
                     Some(hint) if has_two_meanings(text) || TokenAmount::parse(text).is_none() => {
                         Err(E::custom(format!("expected {}, found `{text}`\n{hint}", TokenAmount::EXPECTED)))
                     }
-                    _ => read(text),
+                    _ => parse_amount(text),
                 }
             }
         }
-        deserializer.deserialize_any(HeldVisitor)
+        deserializer.deserialize_any(TokenAmountVisitor)
     }
 }
 

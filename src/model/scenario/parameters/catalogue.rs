@@ -13,7 +13,7 @@ use std::sync::LazyLock;
 use toml::de::DeValue;
 
 /// A whole file; its settings are the keys and tables at the top.
-pub static CATALOGUE: LazyLock<Term> = LazyLock::new(|| Term::of("", "", &SCHEMA));
+pub static CATALOGUE: LazyLock<Term> = LazyLock::new(|| Term::from_schema("", "", &SCHEMA));
 
 /// What stands for a value in [`Term::forms`], a value that may take its place, and what else there is to know.
 pub const PLACEHOLDERS: [(&str, &str, &str); 8] = [
@@ -81,26 +81,26 @@ impl Term {
         self.forms.iter().any(|form| form == "DISTRIBUTION")
     }
 
-    fn of(within: &str, name: &str, shape: &'static Value) -> Term {
+    fn from_schema(within: &str, name: &str, shape: &'static Value) -> Term {
         let path = if within.is_empty() { name.to_owned() } else { format!("{within}.{name}") };
         let text = description(shape);
         let (meaning, default) = text.split_at(text.find("Default:").or(text.find("Absent:")).unwrap_or(text.len()));
         let [name, meaning, default] = [name, meaning.trim(), default].map(str::to_owned);
         let mut term = Term { name, path: path.clone(), meaning, default, ..Term::default() };
-        term.forms = term.take_in(&path, shape);
+        term.forms = term.collect_forms(&path, shape);
         term
     }
 
     /// Notes the options and settings of a value, and gives its forms.
-    fn take_in(&mut self, path: &str, shape: &'static Value) -> Vec<String> {
+    fn collect_forms(&mut self, path: &str, shape: &'static Value) -> Vec<String> {
         let mut forms = Vec::new();
         for way in ways(shape) {
             let kind = way.shape["type"].as_str().or(way.shape["type"][0].as_str()).unwrap_or("null");
             let is_option = way.of.is_some_and(|name| SCHEMA["$defs"][name]["oneOf"].is_array());
-            let mut each = |key: &str| self.take_in(&format!("{path}.*"), &way.shape[key]).into_iter();
+            let mut each = |key: &str| self.collect_forms(&format!("{path}.*"), &way.shape[key]).into_iter();
             match kind {
                 "null" => {}
-                "string" | "object" if is_option => forms.extend(self.option(path, &way)),
+                "string" | "object" if is_option => forms.extend(self.add_option(path, &way)),
                 "array" => {
                     let n = way.shape["minItems"].as_u64().unwrap_or(1) as usize;
                     forms.extend(each("items").map(|form| format!("[{}]", vec![form; n].join(", "))));
@@ -108,8 +108,8 @@ impl Term {
                 "object" if way.shape["additionalProperties"].is_object() => {
                     forms.extend(each("additionalProperties").map(|form| format!("{{ NAME = {form} }}")));
                 }
-                "object" => forms.push(self.table(path, way.shape)),
-                _ => forms.extend(placeholder(kind, way.shape).map(str::to_owned)),
+                "object" => forms.push(self.add_settings(path, way.shape)),
+                _ => forms.extend(type_placeholder(kind, way.shape).map(str::to_owned)),
             }
         }
         if forms.iter().any(|form| form == "SHARE" || form == "RATE") {
@@ -119,32 +119,33 @@ impl Term {
         forms
     }
 
-    fn option(&mut self, path: &str, way: &Way) -> Vec<String> {
+    fn add_option(&mut self, path: &str, way: &Way) -> Vec<String> {
         let entry = way.shape["properties"].as_object().and_then(|keys| keys.iter().next());
         let word = way.shape["const"].as_str().unwrap_or_default();
-        let mut option = entry.map_or_else(|| Term::of(path, word, &Value::Null), |(key, value)| Term::of(path, key, value));
+        let mut option =
+            entry.map_or_else(|| Term::from_schema(path, word, &Value::Null), |(key, value)| Term::from_schema(path, key, value));
         option.meaning = description(way.shape);
         option.forms = match entry {
             Some((key, _)) => option.forms.iter().map(|form| format!("{{ {key} = {form} }}")).collect(),
             None => vec![format!("\"{word}\"")],
         };
         if way.of == Some("Archetype") {
-            option.details = temperament(&way.shape["const"]).unwrap_or_default();
+            option.details = archetype_defaults_text(&way.shape["const"]).unwrap_or_default();
         }
         let forms = if way.of == Some("LawTable") { vec!["DISTRIBUTION".to_owned()] } else { option.forms.clone() };
         self.options.push(option);
         forms
     }
 
-    fn table(&mut self, path: &str, shape: &'static Value) -> String {
+    fn add_settings(&mut self, path: &str, shape: &'static Value) -> String {
         let place = |key: &str| shape["required"].as_array().and_then(|keys| keys.iter().position(|required| required == key));
         for (key, value) in shape["properties"].as_object().into_iter().flatten() {
-            self.settings.push(Term { required: place(key).is_some(), ..Term::of(path, key, value) });
+            self.settings.push(Term { required: place(key).is_some(), ..Term::from_schema(path, key, value) });
         }
         self.settings.sort_by_key(|setting| place(&setting.name).unwrap_or(usize::MAX));
         self.details = description(shape);
         let required = self.settings.iter().filter(|setting| setting.required);
-        braced(required.filter_map(|setting| Some(format!("{} = {}", setting.name, setting.forms.first()?))).collect())
+        inline_table(required.filter_map(|setting| Some(format!("{} = {}", setting.name, setting.forms.first()?))).collect())
     }
 }
 
@@ -152,14 +153,14 @@ impl Term {
 pub fn inline(node: &Node, text: &str) -> String {
     match node.get_ref() {
         DeValue::Table(_) => {
-            braced(entries(node).map(|(key, value)| format!("{} = {}", &text[key.span()], inline(value, text))).collect())
+            inline_table(entries(node).map(|(key, value)| format!("{} = {}", &text[key.span()], inline(value, text))).collect())
         }
         DeValue::Array(all) => format!("[{}]", all.iter().map(|value| inline(value, text)).collect::<Vec<_>>().join(", ")),
         _ => text[node.span()].to_owned(),
     }
 }
 
-fn braced(entries: Vec<String>) -> String {
+fn inline_table(entries: Vec<String>) -> String {
     if entries.is_empty() { "{ }".to_owned() } else { format!("{{ {} }}", entries.join(", ")) }
 }
 
@@ -168,7 +169,7 @@ fn description(shape: &Value) -> String {
 }
 
 /// `None` for a number that is written as a text because it is so long.
-fn placeholder(kind: &str, shape: &Value) -> Option<&'static str> {
+fn type_placeholder(kind: &str, shape: &Value) -> Option<&'static str> {
     static PATTERNS: LazyLock<[(&str, Value); 4]> = LazyLock::new(|| {
         use schemars::schema_for;
         let quantities = [
@@ -189,7 +190,7 @@ fn placeholder(kind: &str, shape: &Value) -> Option<&'static str> {
 }
 
 /// The numbers that an archetype fills in.
-fn temperament(name: &Value) -> Option<String> {
+fn archetype_defaults_text(name: &Value) -> Option<String> {
     let traits = toml_edit::ser::to_document(&Archetype::deserialize(name).ok()?.traits()).ok()?;
     let is_its_own = |key: &str| description(&SCHEMA["$defs"]["GroupFile"]["properties"][key]).contains("archetype's");
     let own = traits.iter().filter(|(key, _)| is_its_own(key)).map(|(key, value)| format!("{key} = {value}"));

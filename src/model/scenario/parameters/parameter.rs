@@ -49,7 +49,7 @@ impl Scenario {
         authored(path, sets, |author| {
             let mut numbers = Vec::new();
             for (key, node) in in_order(&resolved.root).filter(|(key, _)| !NO_ASSUMPTIONS.contains(&key.get_ref().as_ref())) {
-                collect(key.get_ref(), node, author, &mut numbers);
+                collect_parameters(key.get_ref(), node, author, &mut numbers);
             }
             numbers
         })
@@ -71,22 +71,23 @@ pub(in crate::scenario) fn authored<T>(
     Ok(ask(&author))
 }
 
-fn collect(path: &str, node: &Node, author: &Document, numbers: &mut Vec<Parameter>) {
+fn collect_parameters(path: &str, node: &Node, author: &Document, numbers: &mut Vec<Parameter>) {
     match node.get_ref() {
         DeValue::Table(table) => {
-            in_order(table).for_each(|(key, node)| collect(&format!("{path}.{}", key.get_ref()), node, author, numbers));
+            in_order(table)
+                .for_each(|(key, node)| collect_parameters(&format!("{path}.{}", key.get_ref()), node, author, numbers));
         }
         DeValue::Array(elements) => {
             for (idx, element) in elements.iter().enumerate() {
                 let name = name_of(element).map_or_else(|| idx.to_string(), str::to_owned);
-                collect(&format!("{path}.{name}"), element, author, numbers);
+                collect_parameters(&format!("{path}.{name}"), element, author, numbers);
             }
         }
         value @ (DeValue::Integer(_) | DeValue::Float(_) | DeValue::String(_)) => {
             // Members of a group and their number come from the author's list or table, never from a default.
             let by_author =
                 author.says(path) || path.starts_with("people.") && matches!(path.split('.').nth(2), Some("members" | "count"));
-            let said = quantity(value).map(|(number, unit)| Parameter { path: path.to_owned(), number, unit, by_author });
+            let said = number_and_unit(value).map(|(number, unit)| Parameter { path: path.to_owned(), number, unit, by_author });
             numbers.extend(said);
         }
         _ => {}
@@ -94,7 +95,7 @@ fn collect(path: &str, node: &Node, author: &Document, numbers: &mut Vec<Paramet
 }
 
 /// The digits of a value and what stands behind them; `None` for a word.
-fn quantity(value: &DeValue) -> Option<(f64, String)> {
+fn number_and_unit(value: &DeValue) -> Option<(f64, String)> {
     let digits = |text: &str| text.replace('_', "").parse::<f64>().ok();
     match value {
         DeValue::Integer(number) => digits(number.as_str()).map(|number| (number, String::new())),

@@ -46,12 +46,12 @@ pub enum Warrant {
 }
 
 /// What says how things are called and asked, and nothing of the organisation.
-const LABELS: [&str; 5] = ["question", "title", "currency", "without", "names"];
+const LABEL_KEYS: [&str; 5] = ["question", "title", "currency", "without", "names"];
 
 impl Stipulation {
     /// Those of one key and warrant together, in the order in which they first come.
     pub fn by_key<'p>(all: impl Iterator<Item = &'p Stipulation>) -> Vec<Vec<&'p Stipulation>> {
-        grouped(all, |one, other| one.is_like(other) && one.warrant == other.warrant)
+        group_stipulations(all, |one, other| one.has_same_key(other) && one.warrant == other.warrant)
     }
 
     /// The path of some that have one key, with `*` where they differ.
@@ -71,7 +71,7 @@ impl Stipulation {
         value: fn(&str) -> String,
         owners: fn(&str) -> String,
     ) -> String {
-        let n_with_key = all.iter().filter(|other| other.is_like(alike[0])).count();
+        let n_with_key = all.iter().filter(|other| other.has_same_key(alike[0])).count();
         let owner = |stipulation: &&Stipulation| {
             let names = stipulation.path.split('.').zip(stipulation.term.path.split('.')).filter(|(_, word)| *word == "*");
             names.map(|(name, _)| name).collect::<Vec<_>>().join(".")
@@ -80,18 +80,22 @@ impl Stipulation {
             true => value(&same[0].value),
             false => format!("{} ({})", value(&same[0].value), owners(&same.iter().map(owner).collect::<Vec<_>>().join(", "))),
         };
-        grouped(alike.iter().copied(), |one, other| one.value == other.value).iter().map(told).collect::<Vec<_>>().join("; ")
+        group_stipulations(alike.iter().copied(), |one, other| one.value == other.value)
+            .iter()
+            .map(told)
+            .collect::<Vec<_>>()
+            .join("; ")
     }
 
     /// The members of a cell have the keys of any group.
-    fn is_like(&self, other: &Stipulation) -> bool {
+    fn has_same_key(&self, other: &Stipulation) -> bool {
         let [own, others] = [self, other].map(|stipulation| stipulation.term.path.as_str());
         let of_people = |path: &'static str| path.strip_prefix("cells.*.people.").or(path.strip_prefix("people.*."));
         own == others || of_people(own).is_some_and(|key| of_people(others) == Some(key))
     }
 }
 
-fn grouped<'p>(
+fn group_stipulations<'p>(
     all: impl Iterator<Item = &'p Stipulation>,
     are_alike: fn(&Stipulation, &Stipulation) -> bool,
 ) -> Vec<Vec<&'p Stipulation>> {
@@ -119,23 +123,34 @@ impl Scenario {
         }
         let resolved = Document::parse(&self.name, &text)?;
         let mut found = Vec::new();
-        let is_of_the_model = |key: &str| !NO_ASSUMPTIONS.contains(&key) && !LABELS.contains(&key);
+        let is_of_the_model = |key: &str| !NO_ASSUMPTIONS.contains(&key) && !LABEL_KEYS.contains(&key);
         for (key, node) in in_order(&resolved.root).filter(|(key, _)| is_of_the_model(key.get_ref())) {
-            leaves(key.get_ref().to_string(), node, &mut found);
+            collect_leaves(key.get_ref().to_string(), node, &mut found);
         }
         authored(path, sets, |author| {
             let stipulation = |(path, term, node): (String, &'static Term, &Node)| {
                 let rows = node.get_ref().as_array().filter(|_| term.name == "members");
-                let (warrant, evidence) =
-                    if author.says(&path) || term.default.is_empty() { (Warrant::Author, "") } else { warrant(&term.default) };
+                let (warrant, evidence) = if author.says(&path) || term.default.is_empty() {
+                    (Warrant::Author, "")
+                } else {
+                    default_warrant(&term.default)
+                };
                 let value = rows.map_or_else(|| inline(node, &text), |rows| format!("{} rows", rows.len()));
-                Stipulation { applies: self.applies(term, &path), path, value, meaning: &term.meaning, warrant, evidence, term }
+                Stipulation {
+                    applies: self.parameter_applies(term, &path),
+                    path,
+                    value,
+                    meaning: &term.meaning,
+                    warrant,
+                    evidence,
+                    term,
+                }
             };
             found.into_iter().map(stipulation).collect()
         })
     }
 
-    fn applies(&self, term: &Term, path: &str) -> bool {
+    fn parameter_applies(&self, term: &Term, path: &str) -> bool {
         let mut stages = self.kinds.iter().flat_map(|kind| &kind.route);
         let group = self.groups.iter().find(|group| path.split('.').nth(1) == Some(&group.name));
         match term.path.replace("cells.*.people", "people.*").as_str() {
@@ -155,22 +170,26 @@ impl Scenario {
 }
 
 /// Values that are told as a whole: those in which nothing can be left to a default, and tables of members.
-fn leaves<'n, 't>(path: String, node: &'n Node<'t>, found: &mut Vec<(String, &'static Term, &'n Node<'t>)>) {
+fn collect_leaves<'n, 't>(path: String, node: &'n Node<'t>, found: &mut Vec<(String, &'static Term, &'n Node<'t>)>) {
     let is_whole = |term: &Term| term.name == "members" || term.descendants().iter().all(|part| part.default.is_empty());
     match (Term::at(&path), node.get_ref()) {
         (Some(term), _) if term.name == "name" => {}
         (Some(term), value) if is_whole(term) || value.is_str() => found.push((path, term, node)),
         (_, DeValue::Array(elements)) => {
             for (idx, element) in elements.iter().enumerate() {
-                leaves(format!("{path}.{}", name_of(element).map_or_else(|| idx.to_string(), str::to_owned)), element, found);
+                collect_leaves(
+                    format!("{path}.{}", name_of(element).map_or_else(|| idx.to_string(), str::to_owned)),
+                    element,
+                    found,
+                );
             }
         }
-        _ => entries(node).for_each(|(key, node)| leaves(format!("{path}.{}", key.get_ref()), node, found)),
+        _ => entries(node).for_each(|(key, node)| collect_leaves(format!("{path}.{}", key.get_ref()), node, found)),
     }
 }
 
 /// What the documentation of a default rests it on: evidence is a sentence of its own, or a clause that ends in its source.
-fn warrant(default: &'static str) -> (Warrant, &'static str) {
+fn default_warrant(default: &'static str) -> (Warrant, &'static str) {
     let cited = default.split_once("; ").filter(|(_, clause)| clause.ends_with(")."));
     let evidence = cited.or(default.split_once(". ")).map_or("", |(_, evidence)| evidence);
     match (default.contains("assumed"), evidence) {

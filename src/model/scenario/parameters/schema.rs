@@ -22,15 +22,15 @@ pub struct Way {
 
 /// Every way in which a value may be written.
 pub fn ways(shape: &'static Value) -> Vec<Way> {
-    ways_of(None, shape)
+    resolve_alternatives(None, shape)
 }
 
-fn ways_of(of: Option<&'static str>, shape: &'static Value) -> Vec<Way> {
+fn resolve_alternatives(of: Option<&'static str>, shape: &'static Value) -> Vec<Way> {
     if let Some(name) = shape["$ref"].as_str().and_then(|name| name.strip_prefix("#/$defs/")) {
-        return ways_of(Some(name), &SCHEMA["$defs"][name]);
+        return resolve_alternatives(Some(name), &SCHEMA["$defs"][name]);
     }
     match shape["anyOf"].as_array().or(shape["oneOf"].as_array()) {
-        Some(all) => all.iter().flat_map(|way| ways_of(of, way)).collect(),
+        Some(all) => all.iter().flat_map(|way| resolve_alternatives(of, way)).collect(),
         None => vec![Way { of, shape }],
     }
 }

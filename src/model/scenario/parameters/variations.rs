@@ -11,7 +11,7 @@ use folkmoot_base::units::Ratio;
 use serde_json::{Map, Value};
 
 /// Where the walk begins: the shape of a whole file.
-const FILE: &str = "ScenarioFile";
+const ROOT_DEFINITION: &str = "ScenarioFile";
 
 /// Keys of a file that no run is told: the format, and how many runs there are.
 pub const NO_RUN_READS: [&str; 2] = ["schema", "replicates"];
@@ -33,8 +33,8 @@ pub struct Knob {
 /// out and that one value can fill.
 pub fn knobs(resolved: &str, absent: bool) -> Vec<Knob> {
     let said: Value = toml::from_str(resolved).expect("a resolved scenario is TOML");
-    let mut walk = Walk { absent, found: Vec::new() };
-    walk.value(&SCHEMA, &said, &At { path: String::new(), places: Vec::new() });
+    let mut walk = KnobCollector { absent, found: Vec::new() };
+    walk.visit_value(&SCHEMA, &said, &Location { path: String::new(), places: Vec::new() });
     walk.found.retain(|knob| !knob.others.is_empty() && !NO_RUN_READS.contains(&knob.path.as_str()));
     walk.found
 }
@@ -42,7 +42,7 @@ pub fn knobs(resolved: &str, absent: bool) -> Vec<Knob> {
 /// Every place of the schema where something other than a text may stand.
 pub fn places() -> Vec<String> {
     let mut places = Vec::new();
-    list(FILE, &SCHEMA, &mut places);
+    list(ROOT_DEFINITION, &SCHEMA, &mut places);
     for (name, shape) in SCHEMA["$defs"].as_object().into_iter().flatten() {
         list(name, shape, &mut places);
     }
@@ -68,8 +68,8 @@ fn list(owner: &str, shape: &'static Value, places: &mut Vec<String>) {
 fn is_more_than_text(shape: &'static Value, depth: u8) -> bool {
     let within = |shape| is_more_than_text(shape, depth + 1);
     depth < 8
-        && ways(shape).iter().any(|way| match word(way.shape, "type") {
-            "string" => way.shape.get("pattern").is_some() || !options_of(way.shape).is_empty(),
+        && ways(shape).iter().any(|way| match schema_keyword(way.shape, "type") {
+            "string" => way.shape.get("pattern").is_some() || !enum_values(way.shape).is_empty(),
             "array" => within(&way.shape["items"]),
             "object" => {
                 let fields = way.shape["properties"].as_object().into_iter().flat_map(Map::values);
@@ -81,143 +81,145 @@ fn is_more_than_text(shape: &'static Value, depth: u8) -> bool {
 }
 
 /// Where the walk is.
-struct At {
+struct Location {
     path: String,
     /// Places of the schema, the innermost last.
     places: Vec<String>,
 }
 
-impl At {
-    fn deeper(&self, segment: &str) -> At {
+impl Location {
+    fn child(&self, segment: &str) -> Location {
         let path = if self.path.is_empty() { segment.to_owned() } else { format!("{}.{segment}", self.path) };
-        At { path, places: self.places.clone() }
+        Location { path, places: self.places.clone() }
     }
 
     /// The entry of a table under a key that the schema knows.
-    fn field(&self, of: Option<&str>, key: &str) -> At {
-        let mut field = self.deeper(key);
-        let owner = of.or(self.places.last().map(String::as_str)).unwrap_or(FILE);
+    fn field(&self, of: Option<&str>, key: &str) -> Location {
+        let mut field = self.child(key);
+        let owner = of.or(self.places.last().map(String::as_str)).unwrap_or(ROOT_DEFINITION);
         field.places.push(format!("{owner}.{key}"));
         field
     }
 }
 
-struct Walk {
+struct KnobCollector {
     absent: bool,
     found: Vec<Knob>,
 }
 
-impl Walk {
-    fn value(&mut self, shape: &'static Value, value: &Value, at: &At) {
+impl KnobCollector {
+    fn visit_value(&mut self, shape: &'static Value, value: &Value, at: &Location) {
         let all = ways(shape);
         match value {
-            Value::Object(table) => self.table(&all, table, at),
+            Value::Object(table) => self.visit_table(&all, table, at),
             Value::Array(list) => self.list(&all, list, at),
-            Value::String(text) => self.add(at, value, of_text(&all, text)),
+            Value::String(text) => self.add_knob(at, value, string_variations(&all, text)),
             Value::Number(number) => {
-                let whole = !all.iter().any(|way| word(way.shape, "type") == "number");
-                self.add(at, value, scaled(number.as_f64().unwrap_or_default(), whole));
+                let whole = !all.iter().any(|way| schema_keyword(way.shape, "type") == "number");
+                self.add_knob(at, value, doubled_and_halved(number.as_f64().unwrap_or_default(), whole));
             }
-            Value::Bool(flag) => self.add(at, value, vec![(!flag).to_string()]),
+            Value::Bool(flag) => self.add_knob(at, value, vec![(!flag).to_string()]),
             Value::Null => {}
         }
     }
 
-    fn table(&mut self, all: &[Way], table: &Map<String, Value>, at: &At) {
+    fn visit_table(&mut self, all: &[Way], table: &Map<String, Value>, at: &Location) {
         let fits = |way: &&Way| {
             let fields = way.shape["properties"].as_object();
             let known = |key: &String| fields.is_some_and(|fields| fields.contains_key(key));
-            word(way.shape, "type") == "object" && (way.shape["additionalProperties"].is_object() || table.keys().all(known))
+            schema_keyword(way.shape, "type") == "object"
+                && (way.shape["additionalProperties"].is_object() || table.keys().all(known))
         };
         let Some(way) = all.iter().find(fits) else { return };
-        self.add(at, &Value::Object(table.clone()), options(all).iter().map(|word| quoted(word)).collect());
-        self.shifts(way, table, at);
+        self.add_knob(at, &Value::Object(table.clone()), all_enum_values(all).iter().map(|word| toml_string(word)).collect());
+        self.add_share_shifts(way, table, at);
         let fields = way.shape["properties"].as_object();
         for (key, value) in table {
             match fields.and_then(|fields| fields.get(key)) {
-                Some(shape) => self.value(shape, value, &at.field(way.of, key)),
-                None => self.value(&way.shape["additionalProperties"], value, &at.deeper(key)),
+                Some(shape) => self.visit_value(shape, value, &at.field(way.of, key)),
+                None => self.visit_value(&way.shape["additionalProperties"], value, &at.child(key)),
             }
         }
         if self.absent {
             for (key, shape) in fields.into_iter().flatten().filter(|(key, _)| !table.contains_key(*key)) {
-                let others = fillings(&ways(shape));
-                self.add(&at.field(way.of, key), &Value::Null, others);
+                let others = values_for_absent_key(&ways(shape));
+                self.add_knob(&at.field(way.of, key), &Value::Null, others);
             }
         }
     }
 
     /// In a table of nothing but shares: half of each goes to the next, and the sum stays. What is a number and cannot be written as a
     /// fraction, such as the mean of a distribution, is no share.
-    fn shifts(&mut self, way: &Way, table: &Map<String, Value>, at: &At) {
+    fn add_share_shifts(&mut self, way: &Way, table: &Map<String, Value>, at: &Location) {
         let shape = |key: &String| way.shape["properties"].get(key).unwrap_or(&way.shape["additionalProperties"]);
         let is_text_too = |key: &String| ways(shape(key)).iter().any(|way| way.shape.get("pattern").is_some());
-        let shares: Option<Vec<Ratio>> = table.iter().map(|(key, value)| share(value).filter(|_| is_text_too(key))).collect();
+        let shares: Option<Vec<Ratio>> =
+            table.iter().map(|(key, value)| parse_share(value).filter(|_| is_text_too(key))).collect();
         let Some(shares) = shares.filter(|shares| shares.len() > 1) else { return };
         let keys: Vec<&String> = table.keys().collect();
         for from in 0..shares.len() {
             let to = (from + 1) % shares.len();
-            let Some([kept, grown]) = shifted(shares[from], shares[to]) else { continue };
+            let Some([kept, grown]) = shift_half_share(shares[from], shares[to]) else { continue };
             let mut entries = table.clone();
             entries.insert(keys[from].clone(), Value::from(kept));
             entries.insert(keys[to].clone(), Value::from(grown));
             let mut places = at.places.clone();
             let named = [from, to].into_iter().filter(|idx| !way.shape["properties"][keys[*idx].as_str()].is_null());
             places.extend(named.filter_map(|idx| at.field(way.of, keys[idx]).places.pop()));
-            let at = At { path: at.path.clone(), places };
-            self.add(&at, &Value::Object(table.clone()), vec![written(&Value::Object(entries))]);
+            let at = Location { path: at.path.clone(), places };
+            self.add_knob(&at, &Value::Object(table.clone()), vec![inline_toml(&Value::Object(entries))]);
         }
     }
 
-    fn list(&mut self, all: &[Way], list: &[Value], at: &At) {
-        let Some(way) = all.iter().find(|way| word(way.shape, "type") == "array") else { return };
+    fn list(&mut self, all: &[Way], list: &[Value], at: &Location) {
+        let Some(way) = all.iter().find(|way| schema_keyword(way.shape, "type") == "array") else { return };
         let items = ways(&way.shape["items"]);
-        let is_number = items.iter().any(|item| word(item.shape, "type") == "number");
-        let (whole, words) = (Value::Array(list.to_vec()), options(&items));
+        let is_number = items.iter().any(|item| schema_keyword(item.shape, "type") == "number");
+        let (whole, words) = (Value::Array(list.to_vec()), all_enum_values(&items));
         if list.is_empty() && is_number {
-            self.add(at, &whole, vec!["[1]".into()]);
+            self.add_knob(at, &whole, vec!["[1]".into()]);
         } else if !words.is_empty() {
             let without = (0..list.len()).filter(|_| list.len() > 1).map(|gone| {
-                let kept = list.iter().enumerate().filter(|(idx, _)| *idx != gone).map(|(_, word)| written(word));
+                let kept = list.iter().enumerate().filter(|(idx, _)| *idx != gone).map(|(_, word)| inline_toml(word));
                 format!("[{}]", kept.collect::<Vec<_>>().join(", "))
             });
-            let instead = words.iter().map(|word| format!("[{}]", quoted(word)));
-            self.add(at, &whole, without.chain(instead).collect());
+            let instead = words.iter().map(|word| format!("[{}]", toml_string(word)));
+            self.add_knob(at, &whole, without.chain(instead).collect());
         } else {
             for (idx, item) in list.iter().enumerate() {
                 let name = item.get("name").and_then(Value::as_str).map_or_else(|| idx.to_string(), str::to_owned);
-                self.value(&way.shape["items"], item, &at.deeper(&name));
+                self.visit_value(&way.shape["items"], item, &at.child(&name));
             }
         }
     }
 
-    fn add(&mut self, at: &At, found: &Value, others: Vec<String>) {
-        let found = if found.is_null() { String::new() } else { written(found) };
+    fn add_knob(&mut self, at: &Location, found: &Value, others: Vec<String>) {
+        let found = if found.is_null() { String::new() } else { inline_toml(found) };
         let others = others.into_iter().filter(|other| *other != found).collect();
         self.found.push(Knob { path: at.path.clone(), found, others, places: at.places.clone() });
     }
 }
 
-fn word<'v>(shape: &'v Value, key: &str) -> &'v str {
+fn schema_keyword<'v>(shape: &'v Value, key: &str) -> &'v str {
     let listed = |value: &'v Value| value.as_array().and_then(|words| words.first()).and_then(Value::as_str);
     shape.get(key).and_then(|value| value.as_str().or_else(|| listed(value))).unwrap_or_default()
 }
 
 /// The words that may stand in one way of writing.
-fn options_of(shape: &Value) -> Vec<&str> {
+fn enum_values(shape: &Value) -> Vec<&str> {
     let listed = shape["enum"].as_array().into_iter().flatten();
     shape.get("const").into_iter().chain(listed).filter_map(Value::as_str).collect()
 }
 
-fn options(all: &[Way]) -> Vec<&'static str> {
-    all.iter().flat_map(|way| options_of(way.shape)).collect()
+fn all_enum_values(all: &[Way]) -> Vec<&'static str> {
+    all.iter().flat_map(|way| enum_values(way.shape)).collect()
 }
 
 /// Other options, the next one first; or the quantity twice and half as large; nothing for a text.
-fn of_text(all: &[Way], text: &str) -> Vec<String> {
-    let words = options(all);
+fn string_variations(all: &[Way], text: &str) -> Vec<String> {
+    let words = all_enum_values(all);
     if let Some(here) = words.iter().position(|word| *word == text) {
-        let next = (1..words.len()).map(|step| quoted(words[(here + step) % words.len()]));
+        let next = (1..words.len()).map(|step| toml_string(words[(here + step) % words.len()]));
         return next.collect();
     }
     if !all.iter().any(|way| way.shape.get("pattern").is_some()) {
@@ -227,14 +229,14 @@ fn of_text(all: &[Way], text: &str) -> Vec<String> {
     let end = text.find(|c: char| !c.is_ascii_digit() && c != '.' && c != '_').unwrap_or(text.len());
     let (number, unit) = text.split_at(end);
     let Ok(number) = number.replace('_', "").parse::<f64>() else { return Vec::new() };
-    let mut others = scaled(number, false);
-    let whole = scaled(number, true).into_iter().filter(|whole| whole != "0" && !others.contains(whole));
+    let mut others = doubled_and_halved(number, false);
+    let whole = doubled_and_halved(number, true).into_iter().filter(|whole| whole != "0" && !others.contains(whole));
     others.extend(whole.collect::<Vec<_>>());
-    others.iter().map(|number| quoted(&format!("{sign}{number}{unit}"))).collect()
+    others.iter().map(|number| toml_string(&format!("{sign}{number}{unit}"))).collect()
 }
 
 /// Twice and half as much; of nothing, a little.
-fn scaled(number: f64, whole: bool) -> Vec<String> {
+fn doubled_and_halved(number: f64, whole: bool) -> Vec<String> {
     match (number.abs() < f64::MIN_POSITIVE, whole) {
         (true, true) => vec!["1".into(), "2".into()],
         (true, false) => vec!["1".into(), "0.5".into()],
@@ -244,7 +246,7 @@ fn scaled(number: f64, whole: bool) -> Vec<String> {
 }
 
 /// A share as a resolved scenario writes it; a length of time is none.
-fn share(value: &Value) -> Option<Ratio> {
+fn parse_share(value: &Value) -> Option<Ratio> {
     let ratio = match value {
         Value::String(text) => ratio_of(text),
         Value::Number(number) => ratio_of(&number.to_string()),
@@ -254,7 +256,7 @@ fn share(value: &Value) -> Option<Ratio> {
 }
 
 /// Two shares after half of the first went to the second; `None` where the fractions outgrow their integers.
-fn shifted(from: Ratio, to: Ratio) -> Option<[String; 2]> {
+fn shift_half_share(from: Ratio, to: Ratio) -> Option<[String; 2]> {
     let halved = from.den.checked_mul(2)?;
     let whole = halved.checked_mul(to.den)?;
     let grown = to.num.checked_mul(halved)?.checked_add(from.num.checked_mul(to.den)?)?;
@@ -262,33 +264,33 @@ fn shifted(from: Ratio, to: Ratio) -> Option<[String; 2]> {
 }
 
 /// What may stand where nothing does; a quantity is tried in every unit, and the scenario refuses the wrong ones.
-fn fillings(all: &[Way]) -> Vec<String> {
-    let filling = |way: &Way| match word(way.shape, "type") {
+fn values_for_absent_key(all: &[Way]) -> Vec<String> {
+    let filling = |way: &Way| match schema_keyword(way.shape, "type") {
         "boolean" => vec!["true".to_owned(), "false".to_owned()],
         "integer" => ["1", "2", "3"].map(str::to_owned).to_vec(),
         "number" => ["0.1", "0.5", "1", "3", "1000000"].map(str::to_owned).to_vec(),
         "string" if way.shape.get("pattern").is_some() => {
-            ["10%", "60%", "2 days", "10 days", "60 days", "1 per 10 days"].map(quoted).to_vec()
+            ["10%", "60%", "2 days", "10 days", "60 days", "1 per 10 days"].map(toml_string).to_vec()
         }
-        _ => options_of(way.shape).into_iter().map(quoted).collect(),
+        _ => enum_values(way.shape).into_iter().map(toml_string).collect(),
     };
     all.iter().flat_map(filling).collect()
 }
 
 /// A value as TOML writes it in one line.
-fn written(value: &Value) -> String {
+fn inline_toml(value: &Value) -> String {
     match value {
-        Value::String(text) => quoted(text),
-        Value::Array(list) => format!("[{}]", list.iter().map(written).collect::<Vec<_>>().join(", ")),
+        Value::String(text) => toml_string(text),
+        Value::Array(list) => format!("[{}]", list.iter().map(inline_toml).collect::<Vec<_>>().join(", ")),
         Value::Object(table) => {
-            let entries = table.iter().map(|(key, value)| format!("{key} = {}", written(value)));
+            let entries = table.iter().map(|(key, value)| format!("{key} = {}", inline_toml(value)));
             format!("{{ {} }}", entries.collect::<Vec<_>>().join(", "))
         }
         Value::Number(_) | Value::Bool(_) | Value::Null => value.to_string(),
     }
 }
 
-fn quoted(text: &str) -> String {
+fn toml_string(text: &str) -> String {
     Value::from(text).to_string()
 }
 

@@ -22,7 +22,7 @@ impl Row {
 }
 
 /// Byte ranges of a cell in [`Grid::texts`] and in the source. Size limits keep both far below 2^32.
-struct Cell {
+struct CellRanges {
     text: Range<u32>,
     source: Range<u32>,
 }
@@ -31,7 +31,7 @@ struct Cell {
 #[derive(Default)]
 pub struct Grid {
     texts: String,
-    cells: Vec<Cell>,
+    cells: Vec<CellRanges>,
 }
 
 /// The largest table that is read.
@@ -85,7 +85,7 @@ impl Grid {
                 ReadFieldResult::End => return Ok((grid, rows)),
                 _ => return Err(Unreadable::CellTooLong { line: 1 + text[..start].matches('\n').count() }),
             };
-            grid.push(&String::from_utf8_lossy(&buffer[..written]), start, &text[start..end]);
+            grid.push_cell(&String::from_utf8_lossy(&buffer[..written]), start, &text[start..end]);
             if grid.cells.len() - first > max.columns {
                 return Err(Unreadable::TooManyColumns);
             } else if record_end && grid.texts.len() == texts_before {
@@ -102,27 +102,27 @@ impl Grid {
         }
     }
 
-    fn push(&mut self, text: &str, start: usize, raw: &str) {
+    fn push_cell(&mut self, text: &str, start: usize, raw: &str) {
         let (raw, before) = (raw.trim_end_matches(is_blank), self.texts.len() as u32);
         self.texts += unguarded(text.trim_matches(is_blank));
         let quotes = usize::from(raw.len() > 1 && raw.starts_with('"') && raw.ends_with('"'));
         let source = (start + quotes) as u32..(start + raw.len() - quotes) as u32;
-        self.cells.push(Cell { text: before..self.texts.len() as u32, source });
+        self.cells.push(CellRanges { text: before..self.texts.len() as u32, source });
     }
 
     /// Returns the text of a cell; empty beyond the end of its row.
     pub fn text(&self, row: &Row, column: usize) -> &str {
-        if column < row.width() { &self.texts[widened(&self.cells[row.cells.start as usize + column].text)] } else { "" }
+        if column < row.width() { &self.texts[usize_range(&self.cells[row.cells.start as usize + column].text)] } else { "" }
     }
 
     /// Returns the texts of a row.
     pub fn texts(&self, row: &Row) -> impl Iterator<Item = &str> + Clone {
-        self.cells[widened(&row.cells)].iter().map(|cell| &self.texts[widened(&cell.text)])
+        self.cells[usize_range(&row.cells)].iter().map(|cell| &self.texts[usize_range(&cell.text)])
     }
 
     /// Returns the place of a cell in the source; beyond the end of its row, that of the last cell.
     pub fn span(&self, row: &Row, column: usize) -> Range<usize> {
-        widened(&self.cells[row.cells.start as usize + column.min(row.width() - 1)].source)
+        usize_range(&self.cells[row.cells.start as usize + column.min(row.width() - 1)].source)
     }
 
     /// Returns the number of cells up to the last one that is not blank.
@@ -135,7 +135,7 @@ fn ends_line_or(separator: u8) -> [char; 2] {
     [char::from(separator), '\n']
 }
 
-fn widened(range: &Range<u32>) -> Range<usize> {
+fn usize_range(range: &Range<u32>) -> Range<usize> {
     range.start as usize..range.end as usize
 }
 

@@ -12,10 +12,11 @@ use std::ops::Range;
 use std::path::Path;
 
 /// Columns in which other programs number their runs.
-const NUMBERING: [&str; 8] = ["scenario", "policy", "index", "id", "no", "point", "run", "row"];
+const RUN_NUMBER_COLUMNS: [&str; 8] = ["scenario", "policy", "index", "id", "no", "point", "run", "row"];
 
 /// How spreadsheets and programs write `true` and `false`.
-const TRUTHS: [(&str, &str); 2] = [("true", "true wahr vrai verdadero vero waar"), ("false", "false falsch faux falso onwaar")];
+const BOOLEAN_SPELLINGS: [(&str, &str); 2] =
+    [("true", "true wahr vrai verdadero vero waar"), ("false", "false falsch faux falso onwaar")];
 
 /// A path or a TOML value, and its place in the text of its table.
 pub type Spanned = (String, Range<usize>);
@@ -38,16 +39,16 @@ impl PointTable {
     /// # Errors
     /// When it cannot be read, or has no rows, a column that is no path, an empty cell or an ambiguous number.
     pub fn read(path: &Path, max_rows: usize, max_columns: usize) -> Result<PointTable, Problems> {
-        let (shown, score) = (path.display().to_string(), |cell: &str| usize::from(as_path(cell).is_some()));
+        let (shown, score) = (path.display().to_string(), |cell: &str| usize::from(heading_as_path(cell).is_some()));
         let mut register = Register::of(Layout::read(path, &shown, &score, Size { rows: max_rows, columns: max_columns })?);
-        let (columns, paths): (Vec<usize>, Vec<Spanned>) = register.paths().into_iter().unzip();
+        let (columns, paths): (Vec<usize>, Vec<Spanned>) = register.path_columns().into_iter().unzip();
         register.figures.clone_from(&columns);
         register.check_rows(&columns);
         let counted: Vec<bool> =
             paths.iter().map(|(path, _)| path.split('.').any(|key| is_counted(key) || key == "count")).collect();
         let n_rows = register.n_rows();
         let mut row =
-            |row| columns.iter().zip(&counted).map(|(column, counted)| register.value(row, *column, *counted)).collect();
+            |row| columns.iter().zip(&counted).map(|(column, counted)| register.cell_as_toml(row, *column, *counted)).collect();
         let rows: Vec<Vec<Spanned>> = (0..n_rows).map(&mut row).collect();
         let mut problems = register.problems();
         if rows.is_empty() || paths.is_empty() && problems.is_empty() {
@@ -71,7 +72,7 @@ fn top_level_keys() -> impl Iterator<Item = &'static str> {
 }
 
 /// Returns the path that a heading stands for. Names in a path may have capitals, so it is put in lower case only if its first key needs it.
-fn as_path(heading: &str) -> Option<String> {
+fn heading_as_path(heading: &str) -> Option<String> {
     let first = heading.split('.').next().filter(|_| !heading.contains([' ', '"', ',', ';', '\t', '|']))?;
     let known = top_level_keys().find(|key| key.eq_ignore_ascii_case(first))?;
     Some(if known == first { heading.to_owned() } else { heading.to_lowercase() })
@@ -79,13 +80,13 @@ fn as_path(heading: &str) -> Option<String> {
 
 impl Register {
     /// Returns the columns that are paths, and reports the others.
-    fn paths(&mut self) -> Vec<(usize, Spanned)> {
+    fn path_columns(&mut self) -> Vec<(usize, Spanned)> {
         self.name_index();
         let mut paths: Vec<(usize, Spanned)> = Vec::new();
         for at in 0..self.columns.len() {
             let (heading, place) = (self.heading(at), self.heading_place(at));
             let is_numbered = || (0..self.n_rows()).all(|row| self.text(row, at).parse::<u64>().is_ok());
-            let (severity, message, hint) = match as_path(heading) {
+            let (severity, message, hint) = match heading_as_path(heading) {
                 _ if heading.is_empty() || self.is_ignored(at) => continue,
                 Some(path) if paths.iter().all(|(_, (other, _))| *other != path) => {
                     paths.push((at, (path, place.span)));
@@ -94,7 +95,7 @@ impl Register {
                 Some(path) => {
                     (Severity::Error, format!("the path `{path}` appears twice"), "remove one of the two columns".to_owned())
                 }
-                None if NUMBERING.contains(&key(heading).as_str()) && is_numbered() => (
+                None if RUN_NUMBER_COLUMNS.contains(&key(heading).as_str()) && is_numbered() => (
                     Severity::Note,
                     format!("ignoring the column `{heading}`, which numbers the rows"),
                     "remove it to silence this note".to_owned(),
@@ -115,13 +116,13 @@ impl Register {
     }
 
     /// Returns a cell as a TOML value. `is_counted`: whether it can be in the thousands, so that `1.500` has two meanings.
-    fn value(&mut self, row: usize, column: usize, is_counted: bool) -> Spanned {
+    fn cell_as_toml(&mut self, row: usize, column: usize, is_counted: bool) -> Spanned {
         let cell = self.text(row, column).to_owned();
-        let truth = TRUTHS.iter().find(|(_, words)| words.split(' ').any(|word| word.eq_ignore_ascii_case(&cell)));
+        let truth = BOOLEAN_SPELLINGS.iter().find(|(_, words)| words.split(' ').any(|word| word.eq_ignore_ascii_case(&cell)));
         if let Some((message, hint)) = in_text("", &cell) {
             self.report(Some("doubt"), Severity::Warning, self.place(row, column), message, &hint);
         }
-        let percent = cell.strip_suffix('%').and_then(as_fraction);
+        let percent = cell.strip_suffix('%').and_then(parse_decimal);
         let is_toml = || cell.parse::<toml::Value>().is_ok();
         let value = match Figure::read(&cell) {
             _ if cell.is_empty() => {
@@ -140,7 +141,7 @@ impl Register {
                 let number = if is_counted {
                     self.number((row, column), "a number", "")
                 } else {
-                    self.plain(&cell).or(as_fraction(&cell))
+                    self.plain(&cell).or(parse_decimal(&cell))
                 };
                 toml_number(&number.unwrap_or_default())
             }
@@ -154,7 +155,7 @@ impl Register {
 }
 
 /// Reads a number that is never in the thousands, so that a single mark comes before decimals.
-fn as_fraction(cell: &str) -> Option<String> {
+fn parse_decimal(cell: &str) -> Option<String> {
     match Figure::read(cell)? {
         Figure::One(number, _) => Some(number),
         Figure::Two(whole, _, behind) => Some(format!("{whole}.{behind}")),

@@ -50,7 +50,7 @@ pub struct Fault {
 pub const WIDTH: &str = "cells";
 
 /// Faults of a kind that are told one by one.
-const TOLD: usize = 3;
+const MAX_REPORTED_PER_KIND: usize = 3;
 
 /// The faults of a table. Of each kind only those that can be listed are kept; the others are counted.
 #[derive(Default)]
@@ -63,14 +63,14 @@ impl Faults {
     /// Records a fault.
     pub fn push(&mut self, fault: Fault) {
         let count = fault.kind.map(|kind| *self.counts.entry(kind).and_modify(|count| *count += 1).or_insert(1));
-        if count.is_none_or(|count| count <= TOLD) {
+        if count.is_none_or(|count| count <= MAX_REPORTED_PER_KIND) {
             self.kept.push(fault);
         }
     }
 
     /// Returns whether the next fault of this kind would be listed.
     pub fn keeps(&self, kind: Option<&'static str>) -> bool {
-        kind.and_then(|kind| self.counts.get(kind)).is_none_or(|count| *count < TOLD)
+        kind.and_then(|kind| self.counts.get(kind)).is_none_or(|count| *count < MAX_REPORTED_PER_KIND)
     }
 
     /// Returns the faults as problems, in the order in which they were found.
@@ -78,7 +78,7 @@ impl Faults {
         let (mut alike, mut problems) = (self.counts.clone(), Vec::new());
         for Fault { kind, place, message, hint, severity } in &self.kept {
             let Some(more) = kind.map_or(Some(0), |kind| alike.get(kind).map(|n| n - 1)) else { continue };
-            let throughout = more >= TOLD || (*kind == Some(WIDTH) && more > 0 && more + 1 == n_rows);
+            let throughout = more >= MAX_REPORTED_PER_KIND || (*kind == Some(WIDTH) && more > 0 && more + 1 == n_rows);
             let message = and_alike(message.clone(), if throughout { more } else { 0 });
             let problem = || Problem { severity: *severity, ..place.problem(message).hint(hint) };
             report::extend(&mut problems, *severity, std::iter::once_with(problem));

@@ -22,7 +22,7 @@ const SYNONYMS: [(&str, &str); 8] = [
 pub(super) const ADDRESSES: &str = "holderaddress address walletaddress wallet voter account";
 
 /// Columns of amounts. Synonyms of them apply only to a table that has none.
-const AMOUNTS: [&str; 3] = ["tokens", "weight", "pledge"];
+const AMOUNT_COLUMNS: [&str; 3] = ["tokens", "weight", "pledge"];
 
 /// The columns that the user has chosen.
 #[derive(Clone, Copy)]
@@ -53,11 +53,15 @@ pub(super) fn is_listed(list: &str, key: &str) -> bool {
 pub(super) fn score(cell: &str, known: &[&str], chosen: Chosen) -> usize {
     let is_exact = known.iter().chain(chosen.columns.iter().map(|(_, name)| name)).any(|name| name.eq_ignore_ascii_case(cell));
     // Quotes and separators in a cell mean that the line was split at the wrong mark.
-    if is_exact { 3 } else { usize::from(!cell.contains(['"', ',', ';', '\t', '|']) && meant(cell, known).is_some()) * 2 }
+    if is_exact {
+        3
+    } else {
+        usize::from(!cell.contains(['"', ',', ';', '\t', '|']) && intended_column(cell, known).is_some()) * 2
+    }
 }
 
 /// Returns the known column that a name may stand for: a synonym, or a name that differs by one letter.
-fn meant<'w>(name: &str, known: &[&'w str]) -> Option<&'w str> {
+fn intended_column<'w>(name: &str, known: &[&'w str]) -> Option<&'w str> {
     let name = key(name);
     let same = |word: &str| SYNONYMS.iter().any(|(known, others)| *known == word && is_listed(others, &name));
     let near = |word: &str| name.len() < 20 && strsim::damerau_levenshtein(&name, word) <= 1;
@@ -67,9 +71,9 @@ fn meant<'w>(name: &str, known: &[&'w str]) -> Option<&'w str> {
 impl Register {
     /// Renames the columns that are chosen or recognised to their known names, and notes what was recognised.
     pub(super) fn recognise_columns(&mut self, known: &[&str], chosen: Chosen) {
-        self.apply(chosen);
+        self.apply_chosen_headings(chosen);
         let mut recognised: Vec<(usize, &str)> = self.name_index().map(|at| (at, "name")).into_iter().collect();
-        let has_amounts = AMOUNTS.iter().any(|word| known.contains(word) && self.column(word).is_some());
+        let has_amounts = AMOUNT_COLUMNS.iter().any(|word| known.contains(word) && self.column(word).is_some());
         for &word in known.iter().filter(|word| chosen.columns.iter().all(|(known, _)| known != *word)) {
             if self.column(word).is_some() || recognised.iter().any(|(_, known)| *known == word) {
                 continue;
@@ -117,7 +121,7 @@ impl Register {
         recognised.into_iter().for_each(|(at, word)| self.columns[at] = word.to_owned());
     }
 
-    fn apply(&mut self, chosen: Chosen) {
+    fn apply_chosen_headings(&mut self, chosen: Chosen) {
         for (word, _) in chosen.columns {
             self.ignored.extend(self.column(word));
         }
@@ -159,7 +163,7 @@ impl Register {
         let is_unread =
             |at: &usize| !self.is_ignored(*at) && !self.columns[*at].is_empty() && !known.contains(&self.columns[*at].as_str());
         let columns: Vec<(usize, Option<&str>)> =
-            (0..self.columns.len()).filter(is_unread).map(|at| (at, meant(self.heading(at), &free))).collect();
+            (0..self.columns.len()).filter(is_unread).map(|at| (at, intended_column(self.heading(at), &free))).collect();
         let numbers_lost = self.figures.is_empty() && columns.iter().any(|(_, word)| word.is_some_and(|word| word != "name"));
         for (at, word) in columns.iter().filter_map(|(at, word)| Some((*at, (*word)?))) {
             let (heading, place) = (self.heading(at), self.heading_place(at));
@@ -187,6 +191,6 @@ impl Register {
 
     /// A column that seems to be meant as `word`, as the table calls it.
     pub fn meant_as(&self, word: &str) -> Option<&str> {
-        (0..self.columns.len()).map(|at| self.heading(at)).find(|heading| meant(heading, &[word]).is_some())
+        (0..self.columns.len()).map(|at| self.heading(at)).find(|heading| intended_column(heading, &[word]).is_some())
     }
 }

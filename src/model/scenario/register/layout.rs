@@ -10,7 +10,7 @@ use std::path::Path;
 use std::sync::Arc;
 
 /// Rows among which the header is looked for: titles and dates may come before it.
-const HEAD: usize = 20;
+const HEADER_SEARCH_ROWS: usize = 20;
 
 /// The separators that are tried, the usual one first.
 const SEPARATORS: [u8; 4] = *b",;\t|";
@@ -38,13 +38,14 @@ pub struct Layout {
 impl Layout {
     /// Reads a CSV file or a workbook. `shown` is the file as messages call it.
     pub fn read(path: &Path, shown: &str, score: Score, max: Size) -> Result<Layout, Problems> {
-        const SAVE: &str = "save it from the spreadsheet as `.xlsx`, `.ods` or `CSV UTF-8`";
+        const SAVE_AS_HINT: &str = "save it from the spreadsheet as `.xlsx`, `.ods` or `CSV UTF-8`";
         let bytes = Limit::TABLE.read(path).map_err(|error| match crate::scenario::unreadable(shown, &error) {
             problem if TooLarge::of(&error).is_some() => problem,
             problem => problem.hint("give the path of an existing, readable table"),
         })?;
-        let unreadable =
-            |expected: &str, found: &str| Problem::of_file(shown, format!("expected {expected}, found {found}")).hint(SAVE);
+        let unreadable = |expected: &str, found: &str| {
+            Problem::of_file(shown, format!("expected {expected}, found {found}")).hint(SAVE_AS_HINT)
+        };
         let note = |message: String, hint: &str| Problem::of_file(shown, message).hint(hint).note();
         if !workbook::is_workbook(&bytes) {
             let (text, is_legacy) = decode(bytes).map_err(|found| unreadable("a table as text", &found))?;
@@ -63,15 +64,16 @@ impl Layout {
 
     /// Reads a text with plain line feeds.
     pub fn parse(text: String, shown: &str, score: Score, max: Size) -> Result<Layout, Problems> {
-        let separator = separator(&text, score);
+        let separator = detect_separator(&text, score);
         Layout::split(text, separator, shown, score, max)
     }
 
     fn split(text: String, separator: u8, shown: &str, score: Score, max: Size) -> Result<Layout, Problems> {
         let source = Arc::new(Source { file: shown.to_owned(), text });
-        let problem = |unreadable| problem(unreadable, &source, max);
-        let (grid, mut rows) = Grid::parse(&source.text, separator, Size { rows: max.rows + HEAD, ..max }).map_err(problem)?;
-        let scores = rows.iter().take(HEAD).map(|row| grid.texts(row).map(score).sum::<usize>());
+        let problem = |unreadable| unreadable_problem(unreadable, &source, max);
+        let (grid, mut rows) =
+            Grid::parse(&source.text, separator, Size { rows: max.rows + HEADER_SEARCH_ROWS, ..max }).map_err(problem)?;
+        let scores = rows.iter().take(HEADER_SEARCH_ROWS).map(|row| grid.texts(row).map(score).sum::<usize>());
         let best = scores.enumerate().rev().max_by_key(|(_, score)| *score);
         let header = best.and_then(|(at, _)| rows.drain(..=at).next_back()).unwrap_or_default();
         if rows.len() > max.rows {
@@ -86,7 +88,7 @@ impl Layout {
     }
 }
 
-fn problem(unreadable: Unreadable, source: &Arc<Source>, max: Size) -> Problem {
+fn unreadable_problem(unreadable: Unreadable, source: &Arc<Source>, max: Size) -> Problem {
     let too_many = |max: usize, what: &str| {
         let problem = Problem::of_file(&source.file, format!("expected a table of at most {max} {what}, found more"));
         problem.hint("remove the rows and columns that are not needed, or split the table")
@@ -107,9 +109,9 @@ fn problem(unreadable: Unreadable, source: &Arc<Source>, max: Size) -> Problem {
 }
 
 /// Returns the first lines that have more in them than blanks and separators.
-fn head(text: &str) -> impl Iterator<Item = &str> {
+fn leading_lines(text: &str) -> impl Iterator<Item = &str> {
     let is_empty = |c: char| is_blank(c) || ",;|".contains(c);
-    text.lines().filter(move |line| !line.chars().all(is_empty)).take(HEAD)
+    text.lines().filter(move |line| !line.chars().all(is_empty)).take(HEADER_SEARCH_ROWS)
 }
 
 /// Returns the score of the best header among the first lines. Only the first cells count, so that a long line takes no time.
@@ -117,15 +119,15 @@ fn best_score(text: &str, separator: u8, score: Score) -> usize {
     let cells = |line: &str| {
         line.split(char::from(separator)).take(1000).map(|cell| score(cell.trim_matches(|c| is_blank(c) || c == '"'))).sum()
     };
-    head(text).map(cells).max().unwrap_or(0)
+    leading_lines(text).map(cells).max().unwrap_or(0)
 }
 
 /// Returns the separator under which the header scores best.
-fn separator(text: &str, score: Score) -> u8 {
+fn detect_separator(text: &str, score: Score) -> u8 {
     let scores = SEPARATORS.map(|separator| best_score(text, separator, score));
     let best = scores.into_iter().max().unwrap_or(0);
     if best == 0 {
-        return head(text).next().and_then(|line| line.bytes().find(|byte| SEPARATORS.contains(byte))).unwrap_or(b',');
+        return leading_lines(text).next().and_then(|line| line.bytes().find(|byte| SEPARATORS.contains(byte))).unwrap_or(b',');
     }
     // A single column shows no separator. Its commas then belong to numbers, as in `0,5`, if every line with a comma is one.
     let is_single = scores.iter().all(|score| *score == best);

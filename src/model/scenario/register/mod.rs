@@ -35,10 +35,10 @@ use std::path::Path;
 use std::sync::Arc;
 
 /// The largest table of members: as wide as a spreadsheet.
-const SIZE: Size = Size { rows: MAX_ROWS, columns: 16_384 };
+const MAX_MEMBER_TABLE_SIZE: Size = Size { rows: MAX_ROWS, columns: 16_384 };
 
 /// How a footnote begins, in lower case. The first three may also begin the name of a member.
-const FOOTNOTES: [&str; 10] =
+const FOOTNOTE_PREFIXES: [&str; 10] =
     ["*", "#", "page ", "source:", "note:", "notes:", "as of", "generated ", "exported ", "last updated"];
 
 /// What to do about a name that two have.
@@ -85,13 +85,17 @@ impl Register {
 
     /// Reads a file like [`Register::read`], with the columns that the user has chosen.
     pub fn read_with(path: &Path, shown: &str, known: &[&str], chosen: Chosen) -> Result<Register, Problems> {
-        Register::of_members(Layout::read(path, shown, &|cell| headers::score(cell, known, chosen), SIZE)?, known, chosen)
+        Register::from_member_layout(
+            Layout::read(path, shown, &|cell| headers::score(cell, known, chosen), MAX_MEMBER_TABLE_SIZE)?,
+            known,
+            chosen,
+        )
     }
 
     /// Reads a text with plain line feeds like [`Register::read`].
     pub fn parse(text: String, shown: &str, known: &[&str]) -> Result<Register, Problems> {
-        Register::of_members(
-            Layout::parse(text, shown, &|cell| headers::score(cell, known, Chosen::NONE), SIZE)?,
+        Register::from_member_layout(
+            Layout::parse(text, shown, &|cell| headers::score(cell, known, Chosen::NONE), MAX_MEMBER_TABLE_SIZE)?,
             known,
             Chosen::NONE,
         )
@@ -106,7 +110,7 @@ impl Register {
         })
     }
 
-    fn of_members(layout: Layout, known: &[&str], chosen: Chosen) -> Result<Register, Problems> {
+    fn from_member_layout(layout: Layout, known: &[&str], chosen: Chosen) -> Result<Register, Problems> {
         let is_recognised = layout.is_recognised;
         let mut register = Register::of(layout);
         if !is_recognised && !register.columns.is_empty() && chosen.columns.is_empty() {
@@ -246,7 +250,7 @@ impl Register {
             let mut cells = self.grid.texts(&self.rows[*row]).filter(|cell| !cell.is_empty());
             let first = cells.next().unwrap_or_default().to_lowercase();
             let has_number = cells.any(|cell| Figure::read(cell).is_some());
-            FOOTNOTES[if has_number { 3 } else { 0 }..].iter().any(|start| first.starts_with(start))
+            FOOTNOTE_PREFIXES[if has_number { 3 } else { 0 }..].iter().any(|start| first.starts_with(start))
         };
         let n_footnotes = (0..self.n_rows()).rev().take_while(is_footnote).count();
         self.leave_out(

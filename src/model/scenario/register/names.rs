@@ -14,7 +14,7 @@ pub(super) const MEMBER: &str = "a member in every row";
 /// the prefix of an address are the same. An empty name equals no other.
 pub fn repeated(names: &[&str]) -> Vec<(usize, usize)> {
     let mut keys: Vec<(String, usize)> =
-        names.iter().map(|name| normalised(name)).zip(0..).filter(|(_, at)| !names[*at].is_empty()).collect();
+        names.iter().map(|name| normalised_name(name)).zip(0..).filter(|(_, at)| !names[*at].is_empty()).collect();
     keys.sort_unstable();
     let groups = keys.chunk_by(|one, other| one.0 == other.0);
     let mut pairs: Vec<(usize, usize)> =
@@ -23,7 +23,7 @@ pub fn repeated(names: &[&str]) -> Vec<(usize, usize)> {
     pairs
 }
 
-fn normalised(name: &str) -> String {
+fn normalised_name(name: &str) -> String {
     if name.bytes().all(|byte| byte.is_ascii_graphic()) {
         return hex_digits(name).filter(|digits| digits.len() == 40).unwrap_or(name).to_ascii_lowercase();
     }

@@ -16,24 +16,24 @@ pub enum Figure {
 }
 
 /// Letters that scale a number, each with its power of ten.
-const SCALES: [(&str, i32); 6] = [("k", 3), ("m", 6), ("mn", 6), ("mio", 6), ("million", 6), ("bn", 9)];
+const SCALE_SUFFIXES: [(&str, i32); 6] = [("k", 3), ("m", 6), ("mn", 6), ("mio", 6), ("million", 6), ("bn", 9)];
 
 /// A cell, split around its digits.
-struct Parts<'c> {
+struct NumberParts<'c> {
     is_negative: bool,
     currency: Option<Currency>,
     digits: &'c str,
     power: i32,
 }
 
-impl<'c> Parts<'c> {
-    fn of(cell: &'c str) -> Option<Parts<'c>> {
+impl<'c> NumberParts<'c> {
+    fn parse(cell: &'c str) -> Option<NumberParts<'c>> {
         let trim = |text: &'c str| text.trim_matches(is_blank);
         let Some(first) = cell.find(|c: char| c.is_ascii_digit()) else {
             // The accounting format writes zero as a dash beside the currency.
             let currency = trim(cell.trim_matches(|c| is_blank(c) || "-–—".contains(c)));
             let currency = Currency::parse(currency).filter(|_| cell.contains(['-', '–', '—']))?;
-            return Some(Parts { is_negative: false, currency: Some(currency), digits: "0", power: 0 });
+            return Some(NumberParts { is_negative: false, currency: Some(currency), digits: "0", power: 0 });
         };
         let end = cell.rfind(|c: char| c.is_ascii_digit())? + 1;
         // The point of `.5` belongs to the number, that of `Fr.5` does not.
@@ -52,53 +52,61 @@ impl<'c> Parts<'c> {
                 .map(|_| trim(&after[scale.len()..]))?;
             Some((power, if rest.is_empty() { None } else { Some(Currency::parse(rest).filter(|_| ahead.is_none())?) }))
         };
-        let (power, behind) = [("", 0)].into_iter().chain(SCALES).find_map(scaled)?;
-        Some(Parts { is_negative: before.contains(['-', '−']), currency: ahead.or(behind), digits: &cell[first..end], power })
+        let (power, behind) = [("", 0)].into_iter().chain(SCALE_SUFFIXES).find_map(scaled)?;
+        Some(NumberParts {
+            is_negative: before.contains(['-', '−']),
+            currency: ahead.or(behind),
+            digits: &cell[first..end],
+            power,
+        })
     }
 }
 
 impl Figure {
     /// Returns the currency of a cell.
     pub fn currency(cell: &str) -> Option<Currency> {
-        Parts::of(cell)?.currency
+        NumberParts::parse(cell)?.currency
     }
 
     /// Reads a cell; `None` if it is no number.
     pub fn read(cell: &str) -> Option<Figure> {
-        let Parts { is_negative, digits, power, .. } = Parts::of(cell)?;
+        let NumberParts { is_negative, digits, power, .. } = NumberParts::parse(cell)?;
         let sign = if is_negative { "-" } else { "" };
-        match Figure::positive(digits)? {
+        match Figure::parse_unsigned(digits)? {
             Figure::One(number, mark) if power == 0 && !is_negative => Some(Figure::One(number, mark)),
-            Figure::One(number, mark) => Some(Figure::One(format!("{sign}{}", shifted(&number, power)), mark)),
+            Figure::One(number, mark) => Some(Figure::One(format!("{sign}{}", shift_decimal_point(&number, power)), mark)),
             Figure::Two(whole, mark, behind) => (power == 0).then(|| Figure::Two(format!("{sign}{whole}"), mark, behind)),
         }
     }
 
-    fn positive(cell: &str) -> Option<Figure> {
+    fn parse_unsigned(cell: &str) -> Option<Figure> {
         if cell.bytes().all(|byte| byte.is_ascii_digit()) {
             return Some(Figure::One(cell.to_owned(), None));
         } else if let Some((number, power)) = cell.split_once(['e', 'E']) {
-            return powered(number, power).map(|number| Figure::One(number, None));
+            return parse_scientific(number, power).map(|number| Figure::One(number, None));
         }
         let plain = cell.replace('_', "");
         let between_thousands = |c: char| is_blank(c) || "'’".contains(c);
         let grouped = plain.contains(between_thousands);
-        let plain = if grouped { ungrouped(&plain, between_thousands)? } else { plain };
+        let plain = if grouped { strip_group_separators(&plain, between_thousands)? } else { plain };
         let marks: Vec<char> = plain.chars().filter(|c| !c.is_ascii_digit()).collect();
         match marks.as_slice() {
-            [] => Some(Figure::One(number(&plain, "")?, None)),
+            [] => Some(Figure::One(plain_decimal(&plain, "")?, None)),
             [mark @ ('.' | ',')] => {
                 let (whole, fraction) = plain.split_once(*mark)?;
                 let clear = grouped || fraction.len() != 3 || whole.is_empty() || whole.len() > 3 || whole.starts_with('0');
                 match clear {
-                    true => Some(Figure::One(number(whole, fraction)?, Some(*mark))),
+                    true => Some(Figure::One(plain_decimal(whole, fraction)?, Some(*mark))),
                     false => Some(Figure::Two(whole.to_owned(), *mark, fraction.to_owned())),
                 }
             }
             [first @ ('.' | ','), between @ .., last @ ('.' | ',')] if between.iter().all(|mark| mark == first) && !grouped => {
                 let (whole, fraction) = if first == last { (plain.as_str(), "") } else { plain.split_once(*last)? };
                 let before_fractions = if *first == '.' { ',' } else { '.' };
-                Some(Figure::One(number(&ungrouped(whole, |c| c == *first)?, fraction)?, Some(before_fractions)))
+                Some(Figure::One(
+                    plain_decimal(&strip_group_separators(whole, |c| c == *first)?, fraction)?,
+                    Some(before_fractions),
+                ))
             }
             _ => None,
         }
@@ -116,7 +124,7 @@ impl Figure {
 }
 
 /// Returns the digits without their group marks; `None` unless the groups have three digits, or two before the last as in India.
-fn ungrouped(text: &str, is_mark: impl Fn(char) -> bool) -> Option<String> {
+fn strip_group_separators(text: &str, is_mark: impl Fn(char) -> bool) -> Option<String> {
     let groups: Vec<&str> = text.split(is_mark).collect();
     let [first, middle @ .., last] = groups.as_slice() else { return None };
     let is_grouped = |size: usize| {
@@ -130,7 +138,7 @@ fn ungrouped(text: &str, is_mark: impl Fn(char) -> bool) -> Option<String> {
 }
 
 /// `whole.fraction` in plain digits; `None` without any.
-fn number(whole: &str, fraction: &str) -> Option<String> {
+fn plain_decimal(whole: &str, fraction: &str) -> Option<String> {
     match (whole, fraction) {
         ("", "") => None,
         (_, "") => Some(whole.to_owned()),
@@ -140,15 +148,15 @@ fn number(whole: &str, fraction: &str) -> Option<String> {
 }
 
 /// Reads a number with an exponent: `1.5e6`, `2,5E-05`.
-fn powered(text: &str, power: &str) -> Option<String> {
+fn parse_scientific(text: &str, power: &str) -> Option<String> {
     let digits = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit());
     let (whole, fraction) = text.split_once(['.', ',']).unwrap_or((text, ""));
     let power = power.parse().ok().filter(|power| (-324..=60).contains(power))?;
-    (!whole.is_empty() && digits(whole) && digits(fraction)).then(|| shifted(&format!("{whole}.{fraction}"), power))
+    (!whole.is_empty() && digits(whole) && digits(fraction)).then(|| shift_decimal_point(&format!("{whole}.{fraction}"), power))
 }
 
 /// Multiplies plain digits by a power of ten. Keeps 40 decimals, more than any token has.
-fn shifted(number: &str, power: i32) -> String {
+fn shift_decimal_point(number: &str, power: i32) -> String {
     let (whole, fraction) = number.split_once('.').unwrap_or((number, ""));
     let zeros = "0".repeat(power.unsigned_abs() as usize);
     let (digits, point) = match power {

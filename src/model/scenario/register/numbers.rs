@@ -51,7 +51,7 @@ impl Register {
     pub fn number(&mut self, (row, column): (usize, usize), expected: &'static str, hint: &str) -> Option<String> {
         let (cell, at) = (self.text(row, column), (row, column));
         let figure = Figure::read(cell);
-        let number = figure.clone().and_then(|figure| self.meaning(figure, cell));
+        let number = figure.clone().and_then(|figure| self.disambiguate_figure(figure, cell));
         match (figure, &number) {
             (Some(Figure::Two(whole, mark, behind)), _) if number.is_none() || self.is_unsettled(at, mark, &behind) => {
                 let hint = format!("write `{whole}{behind}`, or `{whole}.{behind}0` if the last three digits are a fraction");
@@ -71,10 +71,10 @@ impl Register {
 
     /// Returns a cell in plain digits; `None` if it is no number or has two meanings.
     pub(super) fn plain(&self, cell: &str) -> Option<String> {
-        self.meaning(Figure::read(cell)?, cell)
+        self.disambiguate_figure(Figure::read(cell)?, cell)
     }
 
-    fn meaning(&self, figure: Figure, cell: &str) -> Option<String> {
+    fn disambiguate_figure(&self, figure: Figure, cell: &str) -> Option<String> {
         match figure {
             Figure::Two(whole, _, behind) if is_money(cell) => Some(whole + &behind),
             figure => figure.under(self.mark),

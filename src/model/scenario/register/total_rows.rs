@@ -5,23 +5,23 @@ use super::names::MEMBER;
 use crate::scenario::problem::Severity;
 
 /// Words that mean a sum, in many languages.
-const SUMS: &str = "total totals subtotal subtotals overall summe summen gesamt gesamtsumme gesamtergebnis ergebnis insgesamt \
+const TOTAL_WORDS: &str = "total totals subtotal subtotals overall summe summen gesamt gesamtsumme gesamtergebnis ergebnis insgesamt \
                     zwischensumme endsumme somme totale totali subtotale totais totaal subtotaal totalt yhteensä razem celkem \
                     toplam итого всего 合計";
 
 /// Words that mean a sum and are also names, or common in names.
 const ALSO_NAMES: &str = "sum sums soma suma somma summa all alle everyone alt";
 
-/// Words that may accompany one of [`SUMS`] in the label of a row that cannot be a member.
-const QUALIFIERS: &str = "grand sub sous général general supply members votes tokens shares";
+/// Words that may accompany one of [`TOTAL_WORDS`] in the label of a row that cannot be a member.
+const TOTAL_QUALIFIERS: &str = "grand sub sous général general supply members votes tokens shares";
 
 /// Labels of figures that are derived from the members.
-const STATISTICS: &str = "average averages avg median count quorum threshold majority mittelwert durchschnitt anzahl moyenne \
+const STATISTIC_LABELS: &str = "average averages avg median count quorum threshold majority mittelwert durchschnitt anzahl moyenne \
                           promedio gemiddelde";
 
 /// What the label of a row suggests.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Label {
+enum RowLabel {
     Member,
     /// A name that also means a sum: `Soma`.
     Name,
@@ -32,8 +32,8 @@ enum Label {
     Statistic,
 }
 
-impl Label {
-    fn of(text: &str) -> Label {
+impl RowLabel {
+    fn classify(text: &str) -> RowLabel {
         let text = text.to_lowercase();
         let main = text.split([':', '(', '=']).find(|part| part.contains(char::is_alphabetic)).unwrap_or_default();
         let words: Vec<&str> = main.split(|c: char| !c.is_alphabetic()).filter(|word| !word.is_empty()).collect();
@@ -41,29 +41,31 @@ impl Label {
             |list: &str, word: &str| word.len() > 2 && list.contains(word) && list.split(' ').any(|listed| listed == word);
         let has = |list: &str| words.iter().any(|word| is_in(list, word));
         match words[..] {
-            _ if has(SUMS) && words.iter().all(|word| is_in(SUMS, word) || is_in(QUALIFIERS, word)) => Label::Sum,
-            [word] if is_in(STATISTICS, word) => Label::Statistic,
-            [word] if is_in(ALSO_NAMES, word) && !["sum", "all", "alle", "everyone"].contains(&word) => Label::Name,
-            _ if has(SUMS) || has(ALSO_NAMES) => Label::Possible,
-            _ => Label::Member,
+            _ if has(TOTAL_WORDS) && words.iter().all(|word| is_in(TOTAL_WORDS, word) || is_in(TOTAL_QUALIFIERS, word)) => {
+                RowLabel::Sum
+            }
+            [word] if is_in(STATISTIC_LABELS, word) => RowLabel::Statistic,
+            [word] if is_in(ALSO_NAMES, word) && !["sum", "all", "alle", "everyone"].contains(&word) => RowLabel::Name,
+            _ if has(TOTAL_WORDS) || has(ALSO_NAMES) => RowLabel::Possible,
+            _ => RowLabel::Member,
         }
     }
 }
 
 /// The amounts of one column, with their running sums.
-struct Amounts {
+struct ColumnAmounts {
     values: Vec<f64>,
     /// The error that rounding to the displayed decimals can add for each row.
     rounding: f64,
 }
 
-impl Amounts {
+impl ColumnAmounts {
     fn is_sum(&self, row: usize, sum: f64, n_rows: usize) -> bool {
         sum > 0.0 && (self.values[row] - sum).abs() <= 1e-9 * sum + self.rounding * (n_rows + 1) as f64
     }
 
     /// Returns which rows are labelled as sums and equal the members above them, back to an earlier sum, or those below them.
-    fn labelled_sums(&self, labels: &[Label]) -> Vec<bool> {
+    fn labelled_sums(&self, labels: &[RowLabel]) -> Vec<bool> {
         let n = labels.len();
         // For each row, the sum and number of the members below it: up to the next label, and in all.
         let mut below = vec![[(0.0, 0); 2]; n];
@@ -71,24 +73,24 @@ impl Amounts {
             let add = |(sum, n): (f64, usize)| (sum + self.values[row], n + 1);
             let [block, all] = below[row];
             below[row - 1] =
-                if matches!(labels[row], Label::Member | Label::Name) { [add(block), add(all)] } else { [(0.0, 0), all] };
+                if matches!(labels[row], RowLabel::Member | RowLabel::Name) { [add(block), add(all)] } else { [(0.0, 0), all] };
         }
         let (mut found, mut starts, mut so_far) = (vec![false; n], vec![(0.0, 0)], (0.0, 0));
         for (row, label) in labels.iter().enumerate() {
-            let least = if *label == Label::Sum || starts.len() > 1 { 1 } else { 2 };
+            let least = if *label == RowLabel::Sum || starts.len() > 1 { 1 } else { 2 };
             let matches = |(sum, n): (f64, usize)| n >= least && self.is_sum(row, sum, n);
             let nearest = starts.partition_point(|start: &(f64, usize)| start.0 < so_far.0 - self.values[row]);
             let mut above = starts[nearest.saturating_sub(1)..starts.len().min(nearest + 1)]
                 .iter()
                 .map(|start| (so_far.0 - start.0, so_far.1 - start.1));
             found[row] = match label {
-                Label::Member | Label::Statistic => false,
-                Label::Name => row + 1 == n && matches(so_far),
-                Label::Possible | Label::Sum => above.any(matches) || below[row].into_iter().any(matches),
+                RowLabel::Member | RowLabel::Statistic => false,
+                RowLabel::Name => row + 1 == n && matches(so_far),
+                RowLabel::Possible | RowLabel::Sum => above.any(matches) || below[row].into_iter().any(matches),
             };
             if found[row] {
                 starts.push(so_far);
-            } else if !matches!(label, Label::Sum | Label::Statistic) {
+            } else if !matches!(label, RowLabel::Sum | RowLabel::Statistic) {
                 so_far = (so_far.0 + self.values[row], so_far.1 + 1);
             }
         }
@@ -122,19 +124,19 @@ impl Register {
             name.is_some_and(|name| self.name_columns.iter().chain([&name]).all(|at| self.text(row, *at).is_empty()))
         };
         let few_nameless = 2 * rows.clone().filter(|row| is_nameless(*row)).count() <= rows.len();
-        let label = |row: usize| match Label::of(self.text(row, self.label_column(row, name))) {
-            Label::Member if few_nameless && is_nameless(row) => Label::Possible,
+        let label = |row: usize| match RowLabel::classify(self.text(row, self.label_column(row, name))) {
+            RowLabel::Member if few_nameless && is_nameless(row) => RowLabel::Possible,
             label => label,
         };
-        let labels: Vec<Label> = rows.clone().map(label).collect();
+        let labels: Vec<RowLabel> = rows.clone().map(label).collect();
         // A program that writes a workbook may store a formula without its value.
         let is_formula = |row| amounts.iter().any(|column| self.text(row, *column).starts_with("=SUM("));
-        let mut is_sum: Vec<bool> = rows.clone().map(|row| labels[row] == Label::Sum && is_formula(row)).collect();
-        let amounts: Vec<Amounts> = amounts.iter().map(|column| self.amounts(*column)).collect();
-        for column in amounts.iter().filter(|_| labels.iter().any(|label| *label != Label::Member)) {
+        let mut is_sum: Vec<bool> = rows.clone().map(|row| labels[row] == RowLabel::Sum && is_formula(row)).collect();
+        let amounts: Vec<ColumnAmounts> = amounts.iter().map(|column| self.column_amounts(*column)).collect();
+        for column in amounts.iter().filter(|_| labels.iter().any(|label| *label != RowLabel::Member)) {
             is_sum.iter_mut().zip(column.labelled_sums(&labels)).for_each(|(is_sum, found)| *is_sum |= found);
         }
-        let is_derived = |row: usize| matches!(labels[row], Label::Sum | Label::Statistic);
+        let is_derived = |row: usize| matches!(labels[row], RowLabel::Sum | RowLabel::Statistic);
         let mut members: Vec<usize> = rows.clone().filter(|row| !is_sum[*row] && !is_derived(*row)).collect();
         let mut suspects = Vec::new();
         for column in &amounts {
@@ -144,13 +146,13 @@ impl Register {
             members.reverse();
             let sum = heads.iter().map(|row| column.values[*row]).sum();
             // A grand total that counts every block once confirms them.
-            match rows.clone().find(|row| labels[*row] == Label::Sum && column.is_sum(*row, sum, heads.len())) {
+            match rows.clone().find(|row| labels[*row] == RowLabel::Sum && column.is_sum(*row, sum, heads.len())) {
                 Some(total) => heads.into_iter().chain([total]).for_each(|row| is_sum[row] = true),
                 None if suspects.is_empty() => suspects = heads,
                 None => {}
             }
         }
-        (1..rows.end).for_each(|row| is_sum[row] |= labels[row] == Label::Statistic && is_sum[row - 1]);
+        (1..rows.end).for_each(|row| is_sum[row] |= labels[row] == RowLabel::Statistic && is_sum[row - 1]);
         self.report_doubts(name, &labels, &is_sum, suspects);
         let sums: Vec<usize> = rows.clone().filter(|row| is_sum[*row]).collect();
         let rejected: Vec<usize> = rows.filter(|row| is_sum[*row] || is_derived(*row)).collect();
@@ -159,7 +161,7 @@ impl Register {
         self.check_incomplete(name);
     }
 
-    fn amounts(&self, column: usize) -> Amounts {
+    fn column_amounts(&self, column: usize) -> ColumnAmounts {
         let mut decimals = 0;
         let value = |row| {
             let number = self.plain(self.text(row, column))?;
@@ -167,18 +169,21 @@ impl Register {
             number.parse().ok()
         };
         let values = (0..self.n_rows()).map(value).map(|value| value.unwrap_or(0.0)).collect();
-        Amounts { values, rounding: if decimals < 2 { 0.0 } else { (0..decimals.min(20)).fold(0.5, |half, _| half / 10.0) } }
+        ColumnAmounts {
+            values,
+            rounding: if decimals < 2 { 0.0 } else { (0..decimals.min(20)).fold(0.5, |half, _| half / 10.0) },
+        }
     }
 
     /// Reports the rows of which only the label, only the number or only the place suggests that they are no members.
-    fn report_doubts(&mut self, name: Option<usize>, labels: &[Label], is_sum: &[bool], suspects: Vec<usize>) {
+    fn report_doubts(&mut self, name: Option<usize>, labels: &[RowLabel], is_sum: &[bool], suspects: Vec<usize>) {
         let mut report = |row: usize, kind, severity, message: &dyn Fn(&str) -> String, hint: &str| {
             let column = self.label_column(row, name);
             self.report(Some(kind), severity, self.place(row, column), message(self.text(row, column)), hint);
         };
-        for row in (0..labels.len()).filter(|row| !is_sum[*row] && matches!(labels[*row], Label::Sum | Label::Statistic)) {
+        for row in (0..labels.len()).filter(|row| !is_sum[*row] && matches!(labels[*row], RowLabel::Sum | RowLabel::Statistic)) {
             let hint = match labels[row] {
-                Label::Sum => {
+                RowLabel::Sum => {
                     "it is not the sum of the other rows: check that none is missing, then remove it; a member needs another name"
                 }
                 _ => "remove the row; a member needs another name",

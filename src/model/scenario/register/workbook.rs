@@ -19,14 +19,14 @@ pub fn is_workbook(bytes: &[u8]) -> bool {
 
 /// Returns the name and text of each visible sheet that is not empty, or else what was found instead of a workbook.
 pub fn sheets(bytes: &[u8]) -> Result<Vec<(String, String)>, &'static str> {
-    const DAMAGED: &str = "a file that is damaged, protected by a password or of another format";
+    const DAMAGED_FILE_MESSAGE: &str = "a file that is damaged, protected by a password or of another format";
     if let Ok(mut archive) = zip::ZipArchive::new(Cursor::new(bytes)) {
         let sizes = (0..archive.len()).map(|part| archive.by_index_raw(part).map_or(0, |part| part.size()));
         if sizes.fold(0, u64::saturating_add) > MAX_UNPACKED {
             return Err(TOO_LARGE);
         }
     }
-    let mut workbook = calamine::open_workbook_auto_from_rs(Cursor::new(bytes)).map_err(|_| DAMAGED)?;
+    let mut workbook = calamine::open_workbook_auto_from_rs(Cursor::new(bytes)).map_err(|_| DAMAGED_FILE_MESSAGE)?;
     let shown = workbook
         .sheets_metadata()
         .iter()
@@ -34,18 +34,18 @@ pub fn sheets(bytes: &[u8]) -> Result<Vec<(String, String)>, &'static str> {
     let names: Vec<String> = shown.map(|sheet| sheet.name.clone()).collect();
     let (mut sheets, mut room) = (Vec::new(), MAX_TEXT);
     for name in names {
-        let mut csv = Csv { text: String::new(), next: (0, 0), room };
+        let mut csv = CsvBuilder { text: String::new(), next: (0, 0), room };
         if let Sheets::Xlsx(workbook) = &mut workbook {
             // Cell by cell: as a range, one stray cell in a far corner would take gigabytes.
-            let mut cells = workbook.worksheet_cells_reader(&name).map_err(|_| DAMAGED)?;
-            while let Some(cell) = cells.next_cell_with_formula().map_err(|_| DAMAGED)? {
+            let mut cells = workbook.worksheet_cells_reader(&name).map_err(|_| DAMAGED_FILE_MESSAGE)?;
+            while let Some(cell) = cells.next_cell_with_formula().map_err(|_| DAMAGED_FILE_MESSAGE)? {
                 match (cell.value.into(), cell.formula) {
                     (Data::Empty, Some(formula)) => csv.push(cell.pos, &Data::String(format!("={formula}")))?,
                     (value, _) => csv.push(cell.pos, &value)?,
                 }
             }
         } else {
-            let range = workbook.worksheet_range(&name).map_err(|_| DAMAGED)?;
+            let range = workbook.worksheet_range(&name).map_err(|_| DAMAGED_FILE_MESSAGE)?;
             let (top, left) = range.start().unwrap_or_default();
             range.used_cells().try_for_each(|(row, column, value)| csv.push((top + row as u32, left + column as u32), value))?;
         }
@@ -55,19 +55,19 @@ pub fn sheets(bytes: &[u8]) -> Result<Vec<(String, String)>, &'static str> {
     Ok(sheets)
 }
 
-struct Csv {
+struct CsvBuilder {
     text: String,
     /// Row and column at which the text ends.
     next: (u32, u32),
     room: usize,
 }
 
-impl Csv {
+impl CsvBuilder {
     /// Appends a cell. Cells come row by row.
     fn push(&mut self, (row, column): (u32, u32), value: &Data) -> Result<(), &'static str> {
         let cell = match value {
             Data::Empty => return Ok(()),
-            Data::Float(number) => plain(*number),
+            Data::Float(number) => format_cell_number(*number),
             // Excel would show a day number, which must not pass for an amount.
             Data::DateTime(date) => {
                 let (year, month, day, ..) = date.to_ymd_hms_milli();
@@ -88,7 +88,7 @@ impl Csv {
 }
 
 /// Writes a number with the 15 digits that spreadsheets show, and so that it has one meaning: `1.2340`, not `1.234`.
-fn plain(number: f64) -> String {
+fn format_cell_number(number: f64) -> String {
     let text = format!("{number:.14e}").parse().unwrap_or(number).to_string();
     if matches!(Figure::read(&text), Some(Figure::Two(..))) { text + "0" } else { text }
 }

@@ -19,12 +19,12 @@ impl Resolver<'_, '_> {
         for (name, group) in &file.people.0 {
             let path = format!("people.{name}");
             self.check_group(&path, name, group);
-            let members = group.members.iter().map(|row| self.member(row, group.decimals)).collect();
-            let made = self.group(&path, name, group.count.unwrap_or(0), &group.traits(), members);
-            groups.push(Group { trusts: self.trusts(&path, group), ..made });
+            let members = group.members.iter().map(|row| self.resolve_member(row, group.decimals)).collect();
+            let made = self.resolve_group(&path, name, group.count.unwrap_or(0), &group.traits(), members);
+            groups.push(Group { trusts: self.resolve_trusts(&path, group), ..made });
         }
         for (name, cell) in &file.cells.0 {
-            groups.push(self.group(&format!("cells.{name}.people"), name, cell.members, &cell.people, Vec::new()));
+            groups.push(self.resolve_group(&format!("cells.{name}.people"), name, cell.members, &cell.people, Vec::new()));
         }
         self.check_doubles();
         let mut next = 0_u32;
@@ -42,7 +42,7 @@ impl Resolver<'_, '_> {
     }
 
     /// Whom members trust.
-    fn trusts(&mut self, path: &str, group: &GroupFile) -> Vec<Trust> {
+    fn resolve_trusts(&mut self, path: &str, group: &GroupFile) -> Vec<Trust> {
         let trusts = group.trusts.iter().enumerate().map(|(i, trust)| {
             let path = format!("{path}.trusts.{i}");
             for (k, kind) in trust.kinds.iter().enumerate() {
@@ -155,7 +155,7 @@ impl Resolver<'_, '_> {
         }
     }
 
-    fn group(&mut self, path: &str, name: &str, count: u32, traits: &Traits, members: Vec<Member>) -> Group {
+    fn resolve_group(&mut self, path: &str, name: &str, count: u32, traits: &Traits, members: Vec<Member>) -> Group {
         let [context, pledge, tokens] = [traits.context, traits.pledge, traits.tokens].map(Law::distribution);
         let attention = traits.attention.map_or(Distribution::Fixed(0.0), Attention::per_day);
         let number = |number: Option<NonNegative>| number.map_or(0.0, |number| number.0);
@@ -284,7 +284,7 @@ impl Resolver<'_, '_> {
         }
     }
 
-    fn member(&self, row: &MemberFile, decimals: Option<u32>) -> Member {
+    fn resolve_member(&self, row: &MemberFile, decimals: Option<u32>) -> Member {
         Member {
             name: row.name.clone(),
             attention: row.attention.map(|attention| attention.per_day().median()),

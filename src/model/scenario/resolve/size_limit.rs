@@ -20,7 +20,7 @@ pub fn too_large(document: &Document, file: &ScenarioFile, scenario: &Scenario) 
         return Some(document.at("report_every", message).hint("make the reporting interval longer"));
     }
     if demand.proposals() > MOST_IDEAS {
-        let stream = most_ideas(demand);
+        let stream = busiest_stream(demand);
         let all = in_digits(demand.proposals().round());
         let message = format!("expected a run of at most {MOST_IDEAS} proposals, found {all}, most of them from this key");
         return Some(document.at(&stream.path, message).hint("lower the rate, or make the horizon shorter"));
@@ -29,7 +29,7 @@ pub fn too_large(document: &Document, file: &ScenarioFile, scenario: &Scenario) 
     if bytes <= MOST_MEMORY {
         return None;
     }
-    let Key { path, number, what, memory } = largest(demand, scenario);
+    let CostlyKey { path, number, what, memory } = costliest_key(demand, scenario);
     let limit = in_bytes(MOST_MEMORY);
     let message = format!(
         "expected a run that needs at most {limit} of memory, found one that needs {}: {} {what}",
@@ -45,7 +45,7 @@ pub fn too_large(document: &Document, file: &ScenarioFile, scenario: &Scenario) 
 }
 
 /// A key, its number, and what that costs.
-struct Key {
+struct CostlyKey {
     path: String,
     number: f64,
     what: String,
@@ -54,32 +54,32 @@ struct Key {
 }
 
 /// The key that takes the most memory.
-fn largest(demand: &Demand, scenario: &Scenario) -> Key {
+fn costliest_key(demand: &Demand, scenario: &Scenario) -> CostlyKey {
     let [people, proposals, _] = demand.memory;
     let (group, place) =
         scenario.groups.iter().zip(0..).max_by_key(|(group, _)| group.count).expect("a sound scenario has a group");
     // Everybody has something to keep for every open proposal: the larger of the two numbers is to blame.
     if people >= proposals && demand.parties as f64 >= demand.open() {
         let memory = people * f64::from(group.count) / demand.parties as f64;
-        return Key {
-            path: path_of(scenario, group, place),
+        return CostlyKey {
+            path: group_count_path(scenario, group, place),
             number: f64::from(group.count),
             what: format!("members in `{}`", group.name),
             memory,
         };
     }
-    let stream = most_ideas(demand);
+    let stream = busiest_stream(demand);
     let memory = (people + proposals) * stream.ideas / demand.proposals();
-    Key { path: stream.path.clone(), number: stream.ideas.round(), what: "proposals".to_owned(), memory }
+    CostlyKey { path: stream.path.clone(), number: stream.ideas.round(), what: "proposals".to_owned(), memory }
 }
 
 /// What brings forward most.
-fn most_ideas(demand: &Demand) -> &Stream {
+fn busiest_stream(demand: &Demand) -> &Stream {
     demand.streams.iter().max_by(|a, b| a.ideas.total_cmp(&b.ideas)).expect("there are proposals")
 }
 
 /// Where the file says how many members a group has.
-fn path_of(scenario: &Scenario, group: &Group, place: usize) -> String {
+fn group_count_path(scenario: &Scenario, group: &Group, place: usize) -> String {
     let of_cell = place >= scenario.groups.len() - scenario.cells.len();
     if of_cell { format!("cells.{}.members", group.name) } else { format!("people.{}.count", group.name) }
 }

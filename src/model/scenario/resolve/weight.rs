@@ -50,10 +50,13 @@ impl Resolver<'_, '_> {
     fn check_held(&mut self, path: &str, mechanism: &Mechanism, decider: Decider, seats: &Roster) {
         let basis = mechanism.weighting().basis;
         for (measure, what, key) in [(Measure::Tokens, "tokens", "tokens"), (Measure::Contribution, "money", "pledge")] {
-            let poor = |groups: &[&Group]| !groups.is_empty() && !groups.iter().any(|group| has(group, measure));
+            let poor = |groups: &[&Group]| !groups.is_empty() && !groups.iter().any(|group| may_hold_measure(group, measure));
             let body = seats.deciding(decider).find(|body| poor(&seats.groups_of(body)));
             let Some(body) = body.filter(|_| basis.reads(measure)) else { continue };
-            if measure == Measure::Tokens && self.buys_tokens() && seats.groups.iter().any(|group| has(group, measure)) {
+            if measure == Measure::Tokens
+                && self.buys_tokens()
+                && seats.groups.iter().any(|group| may_hold_measure(group, measure))
+            {
                 continue;
             }
             let so = match (basis, mechanism.asks()) {
@@ -75,7 +78,7 @@ impl Resolver<'_, '_> {
         let measure = weighting.basis.measure().filter(|_| weighting.curve.is_linear());
         let votes = |group: &&Group| match measure? {
             Measure::Seat => Some(u64::from(group.count) * Weight::ONE.0),
-            Measure::Tokens if !self.buys_tokens() => self.tokens(group),
+            Measure::Tokens if !self.buys_tokens() => self.group_tokens(group),
             Measure::Tokens | Measure::Contribution | Measure::Reputation => None,
         };
         let all = |groups: Vec<&Group>| groups.iter().map(votes).try_fold(0, |sum: u64, votes| Some(sum.saturating_add(votes?)));
@@ -88,7 +91,7 @@ impl Resolver<'_, '_> {
     }
 
     /// Tokens of a group, as weight; `None` where they are drawn.
-    fn tokens(&self, group: &Group) -> Option<u64> {
+    fn group_tokens(&self, group: &Group) -> Option<u64> {
         let Distribution::Fixed(each) = group.tokens else { return None };
         let each = (each * self.grain.per_token()) as u64;
         // Of holdings that are refused for their length the sum would not fit.
@@ -104,7 +107,7 @@ impl Resolver<'_, '_> {
 }
 
 /// Whether anybody in a group may have some of it.
-fn has(group: &Group, measure: Measure) -> bool {
+fn may_hold_measure(group: &Group, measure: Measure) -> bool {
     let law = if measure == Measure::Tokens { group.tokens } else { group.pledge };
     let some = !matches!(law, Distribution::Fixed(each) if each <= 0.0);
     let own = |member: &crate::scenario::Member| match measure {

@@ -17,10 +17,10 @@ use folkmoot_base::units::{Money, Weight, common_measure};
 use num_bigint::BigUint;
 
 /// Most that all seats may weigh together, and most hundredths that all may pledge: a quarter of what fits.
-const MOST: u64 = u64::MAX / 4;
+const MAX_TOTAL: u64 = u64::MAX / 4;
 
 /// Places behind the point of a vote that count where no register is finer.
-const PLACES: u32 = 6;
+const DEFAULT_DECIMALS: u32 = 6;
 
 /// Most places that a token can have.
 pub(super) const MOST_PLACES: u32 = 40;
@@ -45,14 +45,14 @@ impl Default for Grain {
     /// Millionths of a vote.
     fn default() -> Grain {
         let one = BigUint::from(1_u8);
-        Grain { places: PLACES, common: one.clone(), times: one, per_hundredth: Weight::ONE.0 / Money::MAJOR }
+        Grain { places: DEFAULT_DECIMALS, common: one.clone(), times: one, per_hundredth: Weight::ONE.0 / Money::MAJOR }
     }
 }
 
 impl Grain {
     /// Whether tokens are counted in millionths of a vote.
     pub fn is_usual(&self) -> bool {
-        self.places == PLACES && self.common == self.times
+        self.places == DEFAULT_DECIMALS && self.common == self.times
     }
 
     /// Units of weight in one token.
@@ -63,12 +63,12 @@ impl Grain {
 
     /// What a row holds, as weight.
     pub fn weight(&self, held: &TokenAmount, decimals: Option<u32>) -> Weight {
-        weight(in_places(held, decimals, self.places) * &self.times / &self.common)
+        weight(holding_with_decimals(held, decimals, self.places) * &self.times / &self.common)
     }
 
     /// The least weight that is no less than so many votes.
     pub fn at_least(&self, votes: Weight) -> Weight {
-        let parts = BigUint::from(votes.0) * ten_to(self.places - PLACES) * &self.times;
+        let parts = BigUint::from(votes.0) * ten_to(self.places - DEFAULT_DECIMALS) * &self.times;
         weight((parts + &self.common - 1_u8) / &self.common)
     }
 }
@@ -84,15 +84,17 @@ impl Resolver<'_, '_> {
         self.check_units();
         let (file, per_hundredth) = (self.file, self.per_hundredth());
         let groups = || file.people.0.iter().map(|(_, group)| group);
-        let places = groups().filter_map(|group| group.decimals).max().unwrap_or(0).clamp(PLACES, MOST_PLACES);
+        let places = groups().filter_map(|group| group.decimals).max().unwrap_or(0).clamp(DEFAULT_DECIMALS, MOST_PLACES);
         let rows =
             || groups().flat_map(|group| group.members.iter().filter_map(|row| Some((row.tokens.as_ref()?, group.decimals))));
-        let listed: BigUint = rows().map(|(held, decimals)| in_places(held, decimals, places)).sum();
-        let drawn = most_drawn(file, |row| row.tokens.is_some(), |traits| traits.tokens);
-        let whole = listed + BigUint::from((drawn * Weight::ONE.0 as f64) as u128) * ten_to(places - PLACES);
-        let exact: Vec<BigUint> =
-            rows().filter(|(_, decimals)| decimals.is_some()).map(|(held, decimals)| in_places(held, decimals, places)).collect();
-        let (finer, most) = (ten_to(places - PLACES), BigUint::from(MOST));
+        let listed: BigUint = rows().map(|(held, decimals)| holding_with_decimals(held, decimals, places)).sum();
+        let drawn = max_drawn_total(file, |row| row.tokens.is_some(), |traits| traits.tokens);
+        let whole = listed + BigUint::from((drawn * Weight::ONE.0 as f64) as u128) * ten_to(places - DEFAULT_DECIMALS);
+        let exact: Vec<BigUint> = rows()
+            .filter(|(_, decimals)| decimals.is_some())
+            .map(|(held, decimals)| holding_with_decimals(held, decimals, places))
+            .collect();
+        let (finer, most) = (ten_to(places - DEFAULT_DECIMALS), BigUint::from(MAX_TOTAL));
         if whole <= &most * &finer && exact.iter().all(|held| (held % &finer) == BigUint::ZERO) {
             return Grain { per_hundredth, ..Grain::default() };
         }
@@ -102,11 +104,11 @@ impl Resolver<'_, '_> {
         let whole = whole.max(BigUint::from(1_u8));
         let room = &most * &common / &whole;
         if room == BigUint::ZERO {
-            let zeros = digits(&(whole / most));
+            let zeros = count_digits(&(whole / most));
             self.warn_rounded(zeros, places, &exact);
             return Grain { places, common: ten_to(zeros), times: BigUint::from(1_u8), per_hundredth };
         }
-        let times = ten_to(digits(&room) - 1);
+        let times = ten_to(count_digits(&room) - 1);
         Grain { places, common, times, per_hundredth }
     }
 
@@ -129,7 +131,7 @@ impl Resolver<'_, '_> {
             });
             rows.filter_map(|(row, decimals)| Some((row, row.2.tokens.as_ref()?, decimals)))
         };
-        let all: BigUint = rows(true).map(|(_, held, decimals)| in_places(held, decimals, MOST_PLACES)).sum();
+        let all: BigUint = rows(true).map(|(_, held, decimals)| holding_with_decimals(held, decimals, MOST_PLACES)).sum();
         let first = rows(true).find(|(_, held, _)| held.in_parts(0) != BigUint::ZERO);
         if let Some((row, held, _)) = first.filter(|_| all < ten_to(MOST_PLACES)) {
             let message = format!("expected tokens in their smallest unit, found `{held}`, and less than one token in total");
@@ -147,9 +149,9 @@ impl Resolver<'_, '_> {
     fn per_hundredth(&mut self) -> u64 {
         let listed = |row: &MemberFile| row.pledge.map_or(0.0, |pledge| pledge.0);
         let listed: f64 = self.file.people.0.iter().flat_map(|(_, group)| group.members.iter().map(listed)).sum();
-        let drawn = most_drawn(self.file, |row| row.pledge.is_some(), |traits| traits.pledge);
-        let purses = most_drawn(self.file, |_| false, |traits| traits.purse.map(|purse| Law(Distribution::Fixed(purse.0))));
-        let (money, most) = (listed + drawn + purses, MOST as f64);
+        let drawn = max_drawn_total(self.file, |row| row.pledge.is_some(), |traits| traits.pledge);
+        let purses = max_drawn_total(self.file, |_| false, |traits| traits.purse.map(|purse| Law(Distribution::Fixed(purse.0))));
+        let (money, most) = (listed + drawn + purses, MAX_TOTAL as f64);
         let hundredths = money * Money::MAJOR as f64;
         if hundredths > most {
             let message = format!("expected at most {:.1e} of money in total, found {money:.1e}", most / Money::MAJOR as f64);
@@ -161,7 +163,7 @@ impl Resolver<'_, '_> {
 }
 
 /// What all who have no number of their own may have together, in all but one run of a million.
-fn most_drawn(file: &ScenarioFile, has_own: fn(&MemberFile) -> bool, law: fn(&Traits) -> Option<Law>) -> f64 {
+fn max_drawn_total(file: &ScenarioFile, has_own: fn(&MemberFile) -> bool, law: fn(&Traits) -> Option<Law>) -> f64 {
     let groups = file.people.0.iter().map(|(_, group)| {
         let own = group.members.iter().filter(|row| has_own(row)).count();
         (law(&group.traits()), f64::from(group.count.unwrap_or(0)) - own as f64)
@@ -176,10 +178,10 @@ fn most_drawn(file: &ScenarioFile, has_own: fn(&MemberFile) -> bool, law: fn(&Tr
 }
 
 /// A row's holding with so many places behind the point of a vote, rounded down.
-fn in_places(held: &TokenAmount, decimals: Option<u32>, places: u32) -> BigUint {
+fn holding_with_decimals(held: &TokenAmount, decimals: Option<u32>, places: u32) -> BigUint {
     let decimals = decimals.map(|decimals| decimals.min(MOST_PLACES));
     match decimals.map(|decimals| places.checked_sub(decimals).ok_or_else(|| decimals - places)) {
-        None => held.in_parts(PLACES) * ten_to(places - PLACES),
+        None => held.in_parts(DEFAULT_DECIMALS) * ten_to(places - DEFAULT_DECIMALS),
         Some(Ok(more)) => held.in_parts(0) * ten_to(more),
         Some(Err(fewer)) => held.in_parts(0) / ten_to(fewer),
     }
@@ -187,7 +189,7 @@ fn in_places(held: &TokenAmount, decimals: Option<u32>, places: u32) -> BigUint 
 
 /// What rounding down to so many zeros does to numbers with so many places: a half sentence.
 pub fn rounded_down<'n>(zeros: u32, places: u32, held: impl Iterator<Item = &'n BigUint>) -> String {
-    let smallest = held.filter(|held| **held != BigUint::ZERO).min().map_or(0, digits);
+    let smallest = held.filter(|held| **held != BigUint::ZERO).min().map_or(0, count_digits);
     let unit = power_of_ten(zeros, places);
     let least = match smallest.checked_sub(zeros + 1) {
         Some(finer @ 0..=6) => format!("at most {} % of the smallest holding", power_of_ten(2, finer)),
@@ -206,7 +208,7 @@ fn power_of_ten(up: u32, down: u32) -> String {
 }
 
 /// How many digits a whole number has.
-fn digits(number: &BigUint) -> u32 {
+fn count_digits(number: &BigUint) -> u32 {
     u32::try_from(number.to_string().len()).unwrap_or(u32::MAX)
 }
 

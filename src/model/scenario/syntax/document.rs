@@ -77,7 +77,7 @@ impl<'t> Document<'t> {
 
     /// A problem at a dotted path, or at the nearest that is written of it.
     pub fn at(&self, path: &str, message: impl Into<String>) -> Problem {
-        self.problem(self.find(path).0, message)
+        self.problem(self.locate_path(path).0, message)
     }
 
     /// A drafting error as a warning at its place.
@@ -87,7 +87,7 @@ impl<'t> Document<'t> {
 
     /// Whether the path is written in the file, rather than left to a default.
     pub fn says(&self, path: &str) -> bool {
-        self.find(path).1
+        self.locate_path(path).1
     }
 
     /// A deserialiser's error as a problem; one without a span gets the given one.
@@ -127,7 +127,7 @@ impl<'t> Document<'t> {
             found = match node.get_ref() {
                 DeValue::Table(table) => entry_around(table, span),
                 DeValue::Array(array) => {
-                    let element = array.iter().enumerate().find(|(_, element)| holds(element, span));
+                    let element = array.iter().enumerate().find(|(_, element)| value_contains_span(element, span));
                     element.map(|(number, element)| (number.to_string(), element))
                 }
                 _ => None,
@@ -143,11 +143,11 @@ impl<'t> Document<'t> {
 
     /// Whether an edit wrote what stands at the path.
     pub fn is_edited(&self, path: &str) -> bool {
-        let (span, said) = self.find(path);
+        let (span, said) = self.locate_path(path);
         said && span.is_some_and(|span| span.start > self.text.len())
     }
 
-    fn find(&self, path: &str) -> (Option<Range<usize>>, bool) {
+    fn locate_path(&self, path: &str) -> (Option<Range<usize>>, bool) {
         let mut segments = path.split('.');
         let first = segments.next().and_then(|first| self.root.get(first));
         let Some(mut node) = first else { return (None, false) };
@@ -163,20 +163,22 @@ impl<'t> Document<'t> {
 
 /// The entry of a table that the span lies in.
 pub fn entry_around<'n, 't>(table: &'n DeTable<'t>, span: &Range<usize>) -> Option<(String, &'n Node<'t>)> {
-    let found = table.iter().find(|(key, value)| within(&key.span(), span) || holds(value, span));
+    let found = table.iter().find(|(key, value)| contains_span(&key.span(), span) || value_contains_span(value, span));
     found.map(|(key, value)| (key.get_ref().to_string(), value))
 }
 
-fn within(outer: &Range<usize>, span: &Range<usize>) -> bool {
+fn contains_span(outer: &Range<usize>, span: &Range<usize>) -> bool {
     outer.start <= span.start && span.end <= outer.end
 }
 
 /// Whether the span lies in a value. A table under a header may spread: its parts are asked too.
-fn holds(node: &Node, span: &Range<usize>) -> bool {
-    within(&node.span(), span)
+fn value_contains_span(node: &Node, span: &Range<usize>) -> bool {
+    contains_span(&node.span(), span)
         || match node.get_ref() {
-            DeValue::Table(table) => table.iter().any(|(key, value)| within(&key.span(), span) || holds(value, span)),
-            DeValue::Array(array) => array.iter().any(|value| holds(value, span)),
+            DeValue::Table(table) => {
+                table.iter().any(|(key, value)| contains_span(&key.span(), span) || value_contains_span(value, span))
+            }
+            DeValue::Array(array) => array.iter().any(|value| value_contains_span(value, span)),
             _ => false,
         }
 }

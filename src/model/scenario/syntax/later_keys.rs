@@ -16,7 +16,7 @@ use std::sync::LazyLock;
 use toml_edit::{Item, TableLike, Value};
 
 /// The keys with a default that were added after the first release, parents before their children.
-static LATER: LazyLock<Vec<Key>> = LazyLock::new(|| {
+static LATER_KEYS: LazyLock<Vec<DefaultedKey>> = LazyLock::new(|| {
     let lines = include_str!("../first_keys.txt").lines().filter_map(|line| line.split_once(':'));
     let first: BTreeSet<(&str, &str)> =
         lines.flat_map(|(table, names)| names.split_whitespace().map(move |name| (table, name))).collect();
@@ -24,7 +24,7 @@ static LATER: LazyLock<Vec<Key>> = LazyLock::new(|| {
 });
 
 /// A key that has a default.
-struct Key {
+struct DefaultedKey {
     /// Path of its table; `*` stands for any name or list position.
     table: Vec<&'static str>,
     name: &'static str,
@@ -34,23 +34,23 @@ struct Key {
 /// Returns the text that identifies a resolved scenario: `resolved` without the later keys that are at their defaults. A text that
 /// is not a scenario is returned unchanged.
 pub fn identifying_text(resolved: &str) -> Cow<'_, str> {
-    let stripped = (!LATER.is_empty()).then(|| without_defaults(resolved, &LATER)).flatten();
+    let stripped = (!LATER_KEYS.is_empty()).then(|| without_defaults(resolved, &LATER_KEYS)).flatten();
     stripped.map_or(Cow::Borrowed(resolved), Cow::Owned)
 }
 
-fn without_defaults(resolved: &str, keys: &[Key]) -> Option<String> {
+fn without_defaults(resolved: &str, keys: &[DefaultedKey]) -> Option<String> {
     // Unlike plain deserialisation, the reader keeps groups in the order of the file.
     let (file, _) = read::read(&Document::parse("", resolved).ok()?).ok().filter(|(_, problems)| problems.is_empty())?;
     let mut document = write::inline(&file);
     // The second pass removes the new tables that the first one emptied.
     for key in keys.iter().chain(keys.iter().rev()) {
-        remove(document.as_table_mut(), &key.table, key);
+        remove_if_default(document.as_table_mut(), &key.table, key);
     }
     Some(write::laid_out(document))
 }
 
 /// Removes `key` from every table at `path` in which it has its default.
-fn remove(table: &mut dyn TableLike, path: &[&str], key: &Key) {
+fn remove_if_default(table: &mut dyn TableLike, path: &[&str], key: &DefaultedKey) {
     let Some((first, rest)) = path.split_first() else {
         let value = table.get(key.name).and_then(Item::as_value);
         let value = value.and_then(|value| Json::deserialize(value.clone().into_deserializer()).ok());
@@ -63,28 +63,28 @@ fn remove(table: &mut dyn TableLike, path: &[&str], key: &Key) {
     children.filter_map(|(_, item)| item.as_value_mut()).for_each(|value| remove_below(value, rest, key));
 }
 
-fn remove_below(value: &mut Value, path: &[&str], key: &Key) {
+fn remove_below(value: &mut Value, path: &[&str], key: &DefaultedKey) {
     match (value, path) {
-        (Value::InlineTable(table), _) => remove(table, path, key),
+        (Value::InlineTable(table), _) => remove_if_default(table, path, key),
         (Value::Array(list), ["*", rest @ ..]) => list.iter_mut().for_each(|element| remove_below(element, rest, key)),
         _ => {}
     }
 }
 
-fn keys_with_defaults() -> Vec<Key> {
+fn keys_with_defaults() -> Vec<DefaultedKey> {
     let mut keys = Vec::new();
-    collect(&SCHEMA, &[], &mut keys);
+    collect_defaulted_keys(&SCHEMA, &[], &mut keys);
     keys
 }
 
-fn collect(shape: &'static Json, path: &[&'static str], keys: &mut Vec<Key>) {
+fn collect_defaulted_keys(shape: &'static Json, path: &[&'static str], keys: &mut Vec<DefaultedKey>) {
     for way in ways(shape) {
         for (name, shape) in way.shape["properties"].as_object().into_iter().flatten() {
-            keys.extend(shape.get("default").map(|default| Key { table: path.to_vec(), name, default }));
-            collect(shape, &[path, &[name.as_str()]].concat(), keys);
+            keys.extend(shape.get("default").map(|default| DefaultedKey { table: path.to_vec(), name, default }));
+            collect_defaulted_keys(shape, &[path, &[name.as_str()]].concat(), keys);
         }
         for each in [&way.shape["items"], &way.shape["additionalProperties"]].into_iter().filter(|each| each.is_object()) {
-            collect(each, &[path, &["*"]].concat(), keys);
+            collect_defaulted_keys(each, &[path, &["*"]].concat(), keys);
         }
     }
 }

@@ -19,43 +19,43 @@ const SCHEMA: u64 = 1;
 const STAND_IN: &str = "schema = 1\nquestion = \"-\"\nhorizon = \"1 day\"";
 
 /// Names that a section may have, stages in a route too: beyond them every column of a table has thousands of others beside it.
-const MOST_NAMES: usize = 1000;
+const MAX_NAMES: usize = 1000;
 
 /// Entries of any list but `members`, and keys of any table but `[names]`. Some checks compare every pair of entries, and a table is
 /// read again after each error.
-const MAX_ENTRIES: usize = 2 * MOST_NAMES;
+const MAX_ENTRIES: usize = 2 * MAX_NAMES;
 
 /// What the document says as far as it can be read, and what is wrong with the rest. A file of another format is not looked at any
 /// further, nor one that lists more than anybody can mean.
 pub fn read(document: &Document) -> Result<(ScenarioFile, Vec<Problem>), Problems> {
     check_schema(document)?;
     check_lists(document)?;
-    let mut reader = Reader { document, problems: Vec::new() };
-    let mut file = reader.top();
+    let mut reader = SectionReader { document, problems: Vec::new() };
+    let mut file = reader.read_top_level();
     // Whatever refers to a name in a section that is not known would be blamed for it.
     let is_table = |node: &Node| matches!(node.get_ref(), DeValue::Table(_));
     let lost = document.root.iter().any(|(key, node)| is_table(node) && !is_part(key.get_ref()));
     if lost && !reader.problems.is_empty() {
         return Err(Problems(reader.problems));
     }
-    file.people = reader.section("people");
-    file.bodies = reader.section("bodies");
-    file.cells = reader.section("cells");
-    file.proposals = reader.section("proposals");
-    file.decisions = reader.decisions();
-    file.space = reader.settings("space").unwrap_or_default();
-    file.value = reader.settings("value").unwrap_or_default();
-    file.hours = reader.settings("hours").unwrap_or_default();
-    file.exit = reader.settings("exit");
-    file.feelings = reader.settings("feelings").unwrap_or_default();
-    file.vigilance = reader.settings("vigilance").unwrap_or_default();
-    file.leverage = reader.settings("leverage").unwrap_or_default();
-    file.adversary = reader.settings("adversary");
-    file.prices = reader.settings("prices");
-    file.captured = reader.settings("captured").unwrap_or_default();
-    file.fair = reader.settings("fair").unwrap_or_default();
-    file.reputation = reader.settings("reputation");
-    file.protest = reader.settings("protest");
+    file.people = reader.read_section("people");
+    file.bodies = reader.read_section("bodies");
+    file.cells = reader.read_section("cells");
+    file.proposals = reader.read_section("proposals");
+    file.decisions = reader.read_decisions();
+    file.space = reader.read_settings("space").unwrap_or_default();
+    file.value = reader.read_settings("value").unwrap_or_default();
+    file.hours = reader.read_settings("hours").unwrap_or_default();
+    file.exit = reader.read_settings("exit");
+    file.feelings = reader.read_settings("feelings").unwrap_or_default();
+    file.vigilance = reader.read_settings("vigilance").unwrap_or_default();
+    file.leverage = reader.read_settings("leverage").unwrap_or_default();
+    file.adversary = reader.read_settings("adversary");
+    file.prices = reader.read_settings("prices");
+    file.captured = reader.read_settings("captured").unwrap_or_default();
+    file.fair = reader.read_settings("fair").unwrap_or_default();
+    file.reputation = reader.read_settings("reputation");
+    file.protest = reader.read_settings("protest");
     if reader.is_full() { Err(Problems(reader.problems)) } else { Ok((file, reader.problems)) }
 }
 
@@ -85,7 +85,7 @@ fn check_lists(document: &Document) -> Result<(), Problems> {
         if found > most { Err(problem().hint("merge similar entries").into()) } else { Ok(()) }
     };
     for section in SECTIONS {
-        too_many(section, "names", MOST_NAMES, document.names(section).len())?;
+        too_many(section, "names", MAX_NAMES, document.names(section).len())?;
     }
     for (name, kind) in document.root.get("decisions").into_iter().flat_map(entries) {
         let route = kind.get_ref().as_table().and_then(|kind| kind.get("route")?.get_ref().as_array());
@@ -115,22 +115,22 @@ fn too_long(key: &str, span: &Range<usize>, found: usize, what: &str) -> Option<
     (found > MAX_ENTRIES && !is_exempt).then(|| (span.clone(), format!("expected at most {MAX_ENTRIES} {what}, found {found}")))
 }
 
-struct Reader<'d, 't> {
+struct SectionReader<'d, 't> {
     document: &'d Document<'t>,
     problems: Vec<Problem>,
 }
 
-impl<'d, 't> Reader<'d, 't> {
+impl<'d, 't> SectionReader<'d, 't> {
     fn is_full(&self) -> bool {
         report::is_full(&self.problems, Severity::Error)
     }
 
-    fn add(&mut self, problem: Problem) {
+    fn add_problem(&mut self, problem: Problem) {
         report::add(&mut self.problems, problem);
     }
 
     /// The keys at the top of the file.
-    fn top(&mut self) -> ScenarioFile {
+    fn read_top_level(&mut self) -> ScenarioFile {
         let keys = self.document.root.iter().filter(|(key, _)| !is_part(key.get_ref()));
         let mut table: DeTable = keys.map(|(key, value)| (key.clone(), value.clone())).collect();
         let stand_in = DeTable::parse(STAND_IN).expect("the text is TOML").into_inner();
@@ -143,7 +143,7 @@ impl<'d, 't> Reader<'d, 't> {
                 }
                 let problem = self.document.problem(None, format!("missing key `{}`", key.get_ref()));
                 let example = example(&[key.get_ref().as_ref()]).unwrap_or_default();
-                self.add(problem.hint(format!("write it at the top of the file: `{example}`")));
+                self.add_problem(problem.hint(format!("write it at the top of the file: `{example}`")));
                 table.insert(key, value);
             }
         }
@@ -152,22 +152,22 @@ impl<'d, 't> Reader<'d, 't> {
         file.unwrap_or_else(|| toml::from_str(STAND_IN).expect("the stand-in has every required key"))
     }
 
-    fn section<T: DeserializeOwned>(&mut self, section: &str) -> ByName<T> {
-        let tables = self.tables(section).into_iter();
+    fn read_section<T: DeserializeOwned>(&mut self, section: &str) -> ByName<T> {
+        let tables = self.named_entries(section).into_iter();
         ByName(tables.filter_map(|(name, node)| Some((name, self.every_error(node.clone(), &DeTable::new())?))).collect())
     }
 
-    fn settings<T: DeserializeOwned>(&mut self, key: &str) -> Option<T> {
+    fn read_settings<T: DeserializeOwned>(&mut self, key: &str) -> Option<T> {
         let node = self.document.root.get(key)?;
         self.every_error(node.clone(), &DeTable::new())
     }
 
-    fn decisions(&mut self) -> ByName<DecisionFile> {
+    fn read_decisions(&mut self) -> ByName<DecisionFile> {
         let document = self.document;
         let mut kinds = Vec::new();
-        for (name, node) in self.tables("decisions") {
+        for (name, node) in self.named_entries("decisions") {
             let Some(table) = node.get_ref().as_table() else {
-                self.add(document.problem(Some(node.span()), "expected a table with a `route`"));
+                self.add_problem(document.problem(Some(node.span()), "expected a table with a `route`"));
                 continue;
             };
             let stages = table.get("route").and_then(|route| route.get_ref().as_array());
@@ -192,13 +192,13 @@ impl<'d, 't> Reader<'d, 't> {
     }
 
     /// The entries of a section with their names.
-    fn tables(&mut self, section: &str) -> Vec<(String, &'d Node<'t>)> {
+    fn named_entries(&mut self, section: &str) -> Vec<(String, &'d Node<'t>)> {
         let document = self.document;
         let Some(node) = document.root.get(section) else { return Vec::new() };
         if node.get_ref().as_table().is_none() {
             let message = format!("expected a table of names, found {}", node.get_ref().type_str());
             let example = format!("write one table for each, as in `[{section}.name]`");
-            self.add(self.document.problem(Some(node.span()), message).hint(example));
+            self.add_problem(self.document.problem(Some(node.span()), message).hint(example));
         }
         let misnamed = entries(node).filter(|(key, _)| !is_name(key.get_ref())).map(|(key, _)| {
             let problem = document.problem(Some(key.span()), format!("`{}` cannot be a name here", key.get_ref()));
@@ -225,7 +225,7 @@ impl<'d, 't> Reader<'d, 't> {
                 return None;
             }
             let problem = self.document.worded(&error, Some(span.clone()));
-            self.add(self.with_hint(problem));
+            self.add_problem(self.with_hint(problem));
             let around = error.span().filter(|error| *error != span);
             let (key, _) = around.as_ref().and_then(|error| entry_around(rest.get_ref().as_table()?, error))?;
             let DeValue::Table(table) = rest.get_mut() else { return None };

@@ -7,13 +7,13 @@ use crate::scenario::report;
 use toml::de::DeValue;
 
 /// Each retired key: its section, its name in any table of that section, and what applies instead.
-const RETIRED: [(&str, &str, &str); 1] =
+const RETIRED_KEYS: [(&str, &str, &str); 1] =
     [("cells", "review_every", "`pull_back` now applies whenever somebody outside the cell has a say on its work")];
 
 /// Removes the retired keys from a document and returns a warning for each.
 pub fn remove(document: &mut Document) -> Vec<Problem> {
     let mut found = Vec::new();
-    for (section, name, instead) in RETIRED {
+    for (section, name, instead) in RETIRED_KEYS {
         let Some(DeValue::Table(tables)) = document.root.get_mut(section).map(toml::Spanned::get_mut) else { continue };
         for (_, table) in tables.iter_mut() {
             let DeValue::Table(table) = table.get_mut() else { continue };

@@ -40,29 +40,31 @@ pub const NONE: &str = "none";
 pub const UNCHANGED: &str = "unchanged";
 
 /// What the edit says before its path.
-const PREFIX: &str = "--set ";
+const EDIT_PREFIX: &str = "--set ";
 
 /// Words of a path: no scenario has one half as long.
-const MOST_WORDS: usize = 20;
+const MAX_PATH_SEGMENTS: usize = 20;
 
 /// Writes `value` at the dotted `path`. A value that is not TOML is taken as a text.
 pub fn set<'t>(document: &mut Document<'t>, path: &'t str, value: &'t str) -> Result<(), Problems> {
-    let start = document.add_set(format!("{PREFIX}{path}={value}"));
-    let value_start = start + PREFIX.len() + path.len() + 1;
+    let start = document.add_set(format!("{EDIT_PREFIX}{path}={value}"));
+    let value_start = start + EDIT_PREFIX.len() + path.len() + 1;
     let value = match DeValue::parse(value) {
-        Ok(parsed) => shifted(parsed, value_start),
+        Ok(parsed) => shift_spans(parsed, value_start),
         Err(_) => Spanned::new(value_start..value_start + value.len(), DeValue::String(value.into())),
     };
-    let mut offset = start + PREFIX.len();
+    let mut offset = start + EDIT_PREFIX.len();
     let words = path.split('.').count();
-    if words > MOST_WORDS {
-        let problem = document
-            .problem(Some(offset..offset + path.len()), format!("expected a path of at most {MOST_WORDS} parts, found {words}"));
+    if words > MAX_PATH_SEGMENTS {
+        let problem = document.problem(
+            Some(offset..offset + path.len()),
+            format!("expected a path of at most {MAX_PATH_SEGMENTS} parts, found {words}"),
+        );
         return Err(problem.hint("`folkmoot check FILE --resolved` shows the keys that can be changed").into());
     }
     let mut segments = Vec::new();
     for segment in path.split('.') {
-        segments.push(Segment { text: segment, span: offset..offset + segment.len() });
+        segments.push(PathSegment { text: segment, span: offset..offset + segment.len() });
         offset += segment.len() + 1;
     }
     let mut root = std::mem::take(&mut document.root);
@@ -76,21 +78,21 @@ pub fn set<'t>(document: &mut Document<'t>, path: &'t str, value: &'t str) -> Re
 }
 
 /// One word of a path, and its place in the edit.
-struct Segment<'p> {
+struct PathSegment<'p> {
     text: &'p str,
     span: Range<usize>,
 }
 
 /// Where a path leads nowhere.
-struct Lost {
+struct PathError {
     span: Range<usize>,
     message: String,
     hint: Option<String>,
 }
 
-impl Lost {
-    fn at(segment: &Segment, known: &[&str], place: &str) -> Lost {
-        Lost {
+impl PathError {
+    fn at(segment: &PathSegment, known: &[&str], place: &str) -> PathError {
+        PathError {
             span: segment.span.clone(),
             message: format!("there is no `{}` in {place}", segment.text),
             hint: error_messages::nearest_or_all(segment.text, known),
@@ -98,14 +100,14 @@ impl Lost {
     }
 }
 
-fn insert<'t>(table: &mut DeTable<'t>, path: &[Segment<'t>], depth: usize, value: Node<'t>) -> Result<(), Lost> {
+fn insert<'t>(table: &mut DeTable<'t>, path: &[PathSegment<'t>], depth: usize, value: Node<'t>) -> Result<(), PathError> {
     let here = &path[depth];
     let is_last = depth + 1 == path.len();
     let is_part = depth == 0 && SETTINGS.contains(&here.text);
-    if is_last && says(&value, UNCHANGED) && (is_part || table.contains_key(here.text)) {
+    if is_last && is_string_equal(&value, UNCHANGED) && (is_part || table.contains_key(here.text)) {
         return Ok(());
     }
-    if is_last && says(&value, NONE) && is_part {
+    if is_last && is_string_equal(&value, NONE) && is_part {
         table.remove(here.text);
         return Ok(());
     }
@@ -122,28 +124,28 @@ fn insert<'t>(table: &mut DeTable<'t>, path: &[Segment<'t>], depth: usize, value
         table.insert(Spanned::new(here.span.clone(), here.text.into()), empty);
     }
     let next = table.get_mut(here.text).expect("inserted above if it was not there");
-    descend(next, path, depth, value)
+    set_in_node(next, path, depth, value)
 }
 
 /// Where a table says one of several things, such as what majority carries, the new one takes the place of the old.
-fn make_room(table: &mut DeTable, path: &[Segment], new: &str) {
+fn make_room(table: &mut DeTable, path: &[PathSegment], new: &str) {
     if path.is_empty() || table.contains_key(new) {
         return;
     }
-    let may_have = |keys: &[&str]| key_examples::may_have(&texts(path), keys);
+    let may_have = |keys: &[&str]| key_examples::may_have(&segment_names(path), keys);
     let keys = table.keys().map(|key| key.get_ref().to_string());
     let old: Vec<String> =
         keys.filter(|old| may_have(&[old.as_str()]) && may_have(&[new]) && !may_have(&[old.as_str(), new])).collect();
     old.iter().for_each(|old| drop(table.remove(old.as_str())));
 }
 
-fn texts<'p>(path: &[Segment<'p>]) -> Vec<&'p str> {
+fn segment_names<'p>(path: &[PathSegment<'p>]) -> Vec<&'p str> {
     path.iter().map(|segment| segment.text).collect()
 }
 
-fn descend<'t>(node: &mut Node<'t>, path: &[Segment<'t>], depth: usize, value: Node<'t>) -> Result<(), Lost> {
+fn set_in_node<'t>(node: &mut Node<'t>, path: &[PathSegment<'t>], depth: usize, value: Node<'t>) -> Result<(), PathError> {
     let next = &path[depth + 1];
-    if matches!(node.get_ref(), DeValue::String(_)) && key_examples::may_have(&texts(&path[..=depth]), &[next.text]) {
+    if matches!(node.get_ref(), DeValue::String(_)) && key_examples::may_have(&segment_names(&path[..=depth]), &[next.text]) {
         // A word such as `half` makes room too.
         *node.get_mut() = DeValue::Table(DeTable::new());
     }
@@ -156,66 +158,73 @@ fn descend<'t>(node: &mut Node<'t>, path: &[Segment<'t>], depth: usize, value: N
         DeValue::Array(array) => {
             let names: Vec<String> = array.iter().filter_map(name_of).map(str::to_owned).collect();
             let known: Vec<&str> = names.iter().map(String::as_str).collect();
-            let found = position(array, next.text).ok_or_else(|| Lost::at(next, &known, &format!("`{}`", path[depth].text)))?;
-            element(array, found, path, depth + 1, value)
+            let found =
+                position(array, next.text).ok_or_else(|| PathError::at(next, &known, &format!("`{}`", path[depth].text)))?;
+            set_in_array(array, found, path, depth + 1, value)
         }
-        other => Err(Lost {
+        other => Err(PathError {
             span: next.span.clone(),
-            message: format!("`{}` is not a table: its value is {}", path[depth].text, article(other.type_str())),
+            message: format!("`{}` is not a table: its value is {}", path[depth].text, with_article(other.type_str())),
             hint: Some(format!("set `{}` as a whole", path[depth].text)),
         }),
     }
 }
 
-fn element<'t>(array: &mut DeArray<'t>, idx: usize, path: &[Segment<'t>], depth: usize, value: Node<'t>) -> Result<(), Lost> {
-    if depth + 1 == path.len() && says(&value, NONE) {
+fn set_in_array<'t>(
+    array: &mut DeArray<'t>,
+    idx: usize,
+    path: &[PathSegment<'t>],
+    depth: usize,
+    value: Node<'t>,
+) -> Result<(), PathError> {
+    if depth + 1 == path.len() && is_string_equal(&value, NONE) {
         let others = array.iter().enumerate().filter(|(place, _)| *place != idx);
         *array = others.map(|(_, other)| other.clone()).collect();
         return Ok(());
     }
     let node = array.get_mut(idx).expect("the position was found in this array");
     if depth + 1 == path.len() {
-        if !says(&value, UNCHANGED) {
+        if !is_string_equal(&value, UNCHANGED) {
             *node = value;
         }
         return Ok(());
     }
-    descend(node, path, depth, value)
+    set_in_node(node, path, depth, value)
 }
 
-fn says(value: &Node, word: &str) -> bool {
+fn is_string_equal(value: &Node, word: &str) -> bool {
     value.get_ref().as_str() == Some(word)
 }
 
-fn may_be_made(table: &DeTable, path: &[Segment], depth: usize) -> Result<(), Lost> {
+fn may_be_made(table: &DeTable, path: &[PathSegment], depth: usize) -> Result<(), PathError> {
     let known: Vec<&str> = table.keys().map(|key| key.get_ref().as_ref()).collect();
     let here = &path[depth];
     match depth {
         0 if SECTIONS.contains(&here.text) || SETTINGS.contains(&here.text) => Ok(()),
-        0 => Err(Lost::at(here, &[&SECTIONS[..], &SETTINGS[..]].concat(), "a scenario")),
-        1 if SECTIONS.contains(&path[0].text) => Err(Lost::at(here, &known, &format!("`{}`", path[0].text))),
+        0 => Err(PathError::at(here, &[&SECTIONS[..], &SETTINGS[..]].concat(), "a scenario")),
+        1 if SECTIONS.contains(&path[0].text) => Err(PathError::at(here, &known, &format!("`{}`", path[0].text))),
         _ => Ok(()),
     }
 }
 
-fn article(kind: &str) -> String {
+fn with_article(kind: &str) -> String {
     let vowel = kind.starts_with(['a', 'e', 'i', 'o', 'u']);
     format!("{} {kind}", if vowel { "an" } else { "a" })
 }
 
 /// The same value with its spans moved to the right.
-fn shifted<'t>(node: Node<'t>, by: usize) -> Node<'t> {
+fn shift_spans<'t>(node: Node<'t>, by: usize) -> Node<'t> {
     let moved = |span: Range<usize>| span.start + by..span.end + by;
     let span = moved(node.span());
     let value = match node.into_inner() {
         DeValue::Array(array) => {
             let mut elements = DeArray::new();
-            array.iter().cloned().for_each(|element| elements.push(shifted(element, by)));
+            array.iter().cloned().for_each(|element| elements.push(shift_spans(element, by)));
             DeValue::Array(elements)
         }
         DeValue::Table(table) => {
             let entry = |(key, value): (Spanned<Cow<'t, str>>, Node<'t>)| {
-                (Spanned::new(moved(key.span()), key.into_inner()), shifted(value, by))
+                (Spanned::new(moved(key.span()), key.into_inner()), shift_spans(value, by))
             };
             DeValue::Table(table.into_iter().map(entry).collect())
         }

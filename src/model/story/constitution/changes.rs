@@ -52,21 +52,21 @@ pub struct PowerShift {
 }
 
 /// Exact indices that differ by less are the same, summed in another order.
-const ROUNDING: f64 = 1e-9;
+const ROUNDING_TOLERANCE: f64 = 1e-9;
 
 /// Paragraphs that differ. They are matched by the names in the files; a step that has only changed its name is the same.
 pub fn redlines(scenarios: [&Scenario; 2]) -> Vec<Redline> {
     let [mut before, after] = scenarios.map(chapters);
     for old in before.iter_mut().filter(|old| old.kind.is_some()) {
         if let Some(new) = after.iter().find(|new| new.kind == old.kind) {
-            rename(&mut old.clauses, &new.clauses);
+            match_renamed_steps(&mut old.clauses, &new.clauses);
         }
     }
     let mut found = Vec::new();
-    for pair in matched([&before, &after], |chapter| chapter.kind.clone().ok_or_else(|| chapter.title.clone())) {
+    for pair in pair_up([&before, &after], |chapter| chapter.kind.clone().ok_or_else(|| chapter.title.clone())) {
         let title = pair[1].or(pair[0]).map(|chapter| chapter.title.clone()).unwrap_or_default();
         let [old, new] = [0, 1].map(|side| pair[side].map_or_else(Vec::new, |chapter| paragraphs(chapter, pair[1 - side])));
-        for clauses in matched([&old, &new], |clause| clause.subject.clone()) {
+        for clauses in pair_up([&old, &new], |clause| clause.subject.clone()) {
             let said = clauses.map(|clause| clause.map_or(&[][..], |clause| &clause.sentences.0));
             let only = |side: usize| Prose(said[side].iter().filter(|one| !said[1 - side].contains(one)).cloned().collect());
             let subject = clauses[1].or(clauses[0]).map(|clause| scenarios[1].called(&clause.subject)).unwrap_or_default();
@@ -78,7 +78,7 @@ pub fn redlines(scenarios: [&Scenario; 2]) -> Vec<Redline> {
 }
 
 /// Gives a step whose name is gone that of a new one with the same text.
-fn rename(old: &mut [Clause], new: &[Clause]) {
+fn match_renamed_steps(old: &mut [Clause], new: &[Clause]) {
     let lacks = |clauses: &[Clause], one: &Clause| clauses.iter().all(|other| other.subject != one.subject);
     for step in new {
         if lacks(old, step)
@@ -101,7 +101,7 @@ fn paragraphs(chapter: &Chapter, other: Option<&Chapter>) -> Vec<Clause> {
 }
 
 /// Each of the first list with its like in the second, then what only the second has.
-fn matched<T, K: PartialEq>([old, new]: [&[T]; 2], key: impl Fn(&T) -> K) -> Vec<[Option<&T>; 2]> {
+fn pair_up<T, K: PartialEq>([old, new]: [&[T]; 2], key: impl Fn(&T) -> K) -> Vec<[Option<&T>; 2]> {
     let kept = old.iter().map(|one| [Some(one), new.iter().find(|other| key(other) == key(one))]);
     kept.chain(new.iter().filter(|one| old.iter().all(|other| key(other) != key(one))).map(|one| [None, Some(one)])).collect()
 }
@@ -110,7 +110,7 @@ fn matched<T, K: PartialEq>([old, new]: [&[T]; 2], key: impl Fn(&T) -> K) -> Vec
 pub fn shifts(scenarios: [&Scenario; 2]) -> Vec<Shift> {
     let procedures = scenarios.map(procedures);
     let mut found = Vec::new();
-    for kinds in counterparts(scenarios) {
+    for kinds in corresponding_kinds(scenarios) {
         let routes = [0, 1].map(|side| &scenarios[side].kinds[kinds[side].idx()].route[..]);
         for band in bands(&routes.concat()) {
             let ways = |side: usize| {
@@ -119,7 +119,12 @@ pub fn shifts(scenarios: [&Scenario; 2]) -> Vec<Shift> {
             // Where teams decide for themselves, one that both rule sets have stands for all.
             let team = |side: usize, way: &Procedure| way.own.map(|own| &scenarios[side].bodies[own.idx()].name);
             let same = ways(0).find_map(|old| ways(1).find(|new| team(0, old) == team(1, new)).map(|new| [Some(old), Some(new)]));
-            found.push(shift(scenarios, kinds, band, same.unwrap_or_else(|| [0, 1].map(|side| ways(side).next()))));
+            found.push(describe_power_shift(
+                scenarios,
+                kinds,
+                band,
+                same.unwrap_or_else(|| [0, 1].map(|side| ways(side).next())),
+            ));
         }
     }
     let has_moved = |shift: &Shift| shift.power.as_ref().is_some_and(|groups| !groups.is_empty());
@@ -128,9 +133,9 @@ pub fn shifts(scenarios: [&Scenario; 2]) -> Vec<Shift> {
 }
 
 /// Kinds of the same name, or that decide on the same stream of proposals; failing that, those that decide on most money.
-fn counterparts([before, after]: [&Scenario; 2]) -> Vec<[KindId; 2]> {
+fn corresponding_kinds([before, after]: [&Scenario; 2]) -> Vec<[KindId; 2]> {
     let namesake = |at: usize| after.kinds.iter().position(|kind| kind.name == before.kinds[at].name).map(|other| [at, other]);
-    let streams = matched([&before.sources, &after.sources], |source| source.name.clone());
+    let streams = pair_up([&before.sources, &after.sources], |source| source.name.clone());
     let streams = streams.into_iter().filter_map(|[old, new]| Some([old?.kind.idx(), new?.kind.idx()]));
     let mut pairs: Vec<[usize; 2]> = (0..before.kinds.len()).filter_map(namesake).chain(streams).collect();
     if pairs.is_empty() {
@@ -142,7 +147,7 @@ fn counterparts([before, after]: [&Scenario; 2]) -> Vec<[KindId; 2]> {
     pairs.into_iter().map(|pair| pair.map(KindId::at)).collect()
 }
 
-fn shift(scenarios: [&Scenario; 2], kinds: [KindId; 2], band: CostBand, ways: [Option<&Procedure>; 2]) -> Shift {
+fn describe_power_shift(scenarios: [&Scenario; 2], kinds: [KindId; 2], band: CostBand, ways: [Option<&Procedure>; 2]) -> Shift {
     let clerks = scenarios.map(|scenario| TextRenderer { scenario });
     let team = (0..2).find_map(|side| Some(format!(", for a proposal from {}", clerks[side].the(ways[side]?.own?))));
     let indices = |side: usize| {
@@ -156,17 +161,17 @@ fn shift(scenarios: [&Scenario; 2], kinds: [KindId; 2], band: CostBand, ways: [O
         )
     };
     let power = indices(0).zip(indices(1)).map(|(old, new)| {
-        let moved = matched([&old, &new], |group| group.0).into_iter().filter_map(|pair| {
+        let moved = pair_up([&old, &new], |group| group.0).into_iter().filter_map(|pair| {
             let [old, new] = pair.map(|group| group.map_or(Estimate::exact(0.0), |group| group.2));
             let (group, is_exact) = (pair[1].or(pair[0])?.1.clone(), [old, new].map(|share| share.low >= share.high));
-            ((new.low - old.high).max(old.low - new.high) > ROUNDING).then_some(PowerShift {
+            ((new.low - old.high).max(old.low - new.high) > ROUNDING_TOLERANCE).then_some(PowerShift {
                 group,
                 share: [old.value, new.value],
                 is_exact,
             })
         });
         let mut moved: Vec<PowerShift> = moved.collect();
-        moved.sort_by_key(|group| ((group.share[0] - group.share[1]) / ROUNDING).round() as i64);
+        moved.sort_by_key(|group| ((group.share[0] - group.share[1]) / ROUNDING_TOLERANCE).round() as i64);
         moved
     });
     Shift {

@@ -29,12 +29,12 @@ impl TextRenderer<'_> {
 
     pub(super) fn decisions(&self, id: KindId) -> Chapter {
         let kind = &self.scenario.kinds[id.idx()];
-        let steps = kind.route.iter().enumerate().map(|(at, stage)| (stage.name.as_str(), self.step(id, at)));
+        let steps = kind.route.iter().enumerate().map(|(at, stage)| (stage.name.as_str(), self.stage_clause(id, at)));
         let title = decisions(&self.scenario.called(&kind.name));
-        Chapter { kind: Some(kind.name.clone()), preamble: self.admission(id), ..Chapter::of(&title, steps) }
+        Chapter { kind: Some(kind.name.clone()), preamble: self.admission_clause(id), ..Chapter::of(&title, steps) }
     }
 
-    fn admission(&self, id: KindId) -> Prose {
+    fn admission_clause(&self, id: KindId) -> Prose {
         let kind = &self.scenario.kinds[id.idx()];
         let rule = &kind.admission;
         let bodies: Vec<String> = rule.brought_by.iter().map(|body| self.the(*body)).collect();
@@ -62,12 +62,12 @@ impl TextRenderer<'_> {
             .and_if(kind.route.is_empty(), "every proposal is accepted as it is made")
     }
 
-    fn step(&self, kind: KindId, at: usize) -> Prose {
+    fn stage_clause(&self, kind: KindId, at: usize) -> Prose {
         let route = &self.scenario.kinds[kind.idx()].route;
         let (stage, rule) = (&route[at], &route[at].mechanism);
-        let (who, seats) = self.deciders(stage);
+        let (who, seats) = self.describe_deciders(stage);
         let article = Article {
-            what: &self.subject(route, at),
+            what: &self.clause_subject(route, at),
             who: &who,
             meeting: if stage.at_meeting { " at a meeting" } else { "" },
             on: "",
@@ -84,17 +84,17 @@ impl TextRenderer<'_> {
         rule.provisions(&article)
             .then(rule.counts_weight().then(|| rule.weighting().provisions()))
             .and_if(stage.recuses_proposer, "its proposer has no say")
-            .then(self.objections(kind, stage))
+            .then(self.objection_clause(kind, stage))
             .and_any(stage.lapses_after.map(|limit| format!("a proposal that is still open after {} lapses", self.time(limit))))
-            .then(self.sequel(Ending::Pass, passes, stage.on_pass))
-            .then(self.sequel(Ending::Block, rule.outcome(Ending::Block), stage.on_block))
-            .then(self.sequel(Ending::Lapse, "it lapses", stage.on_lapse))
+            .then(self.describe_next_step(Ending::Pass, passes, stage.on_pass))
+            .then(self.describe_next_step(Ending::Block, rule.outcome(Ending::Block), stage.on_block))
+            .then(self.describe_next_step(Ending::Lapse, "it lapses", stage.on_lapse))
             .and_any(stage.at_a_time.map(queue))
             .and_any(stage.one_per.map(pace))
     }
 
     /// `a proposal above €10 000 then`.
-    fn subject(&self, route: &[Stage], at: usize) -> String {
+    fn clause_subject(&self, route: &[Stage], at: usize) -> String {
         let guard = route[at].guard;
         let least = Money(guard.cost_above.map_or(0, |above| above.0.saturating_add(1)));
         let follows = route[..at].iter().any(|before| before.guard.holds(least));
@@ -127,7 +127,7 @@ impl TextRenderer<'_> {
     }
 
     /// Who decides, and how many they are; 0 where that depends on who asks.
-    fn deciders(&self, stage: &Stage) -> (String, u32) {
+    fn describe_deciders(&self, stage: &Stage) -> (String, u32) {
         let Decider::Body(id) = stage.decider else { return ("the proposer's own team".to_owned(), 0) };
         let body = &self.scenario.bodies[id.idx()];
         let (name, seats) = (self.name(id), body.seats(&self.scenario.groups));
@@ -143,7 +143,7 @@ impl TextRenderer<'_> {
     }
 
     /// Which objections count, and who says so.
-    fn objections(&self, kind: KindId, stage: &Stage) -> Prose {
+    fn objection_clause(&self, kind: KindId, stage: &Stage) -> Prose {
         let rule = &stage.mechanism;
         let grounds = rule.grounds().map(|grounds| {
             let grounds: Vec<String> = grounds.iter().map(|one| ground(*one).to_owned()).collect();
@@ -182,7 +182,7 @@ impl TextRenderer<'_> {
     }
 
     /// Where an ending leads, unless that is as for all decisions.
-    fn sequel(&self, ending: Ending, case: &str, next: Next) -> Option<Prose> {
+    fn describe_next_step(&self, ending: Ending, case: &str, next: Next) -> Option<Prose> {
         // After sentences on objections and votes, `it` would be one of those.
         let case = case.strip_prefix("it ").map_or_else(|| case.to_owned(), |rest| format!("the proposal {rest}"));
         let then = |what: &str| Prose::of(format!("if {case}, {what}"));

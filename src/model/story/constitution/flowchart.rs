@@ -52,7 +52,7 @@ pub enum Destination {
 }
 
 /// By ending and destination, the ranges of cost that leave a box so.
-type Outlets = BTreeMap<(usize, Destination), Vec<usize>>;
+type ExitsByEnding = BTreeMap<(usize, Destination), Vec<usize>>;
 
 /// One for each kind of decision.
 pub fn flowcharts(scenario: &Scenario) -> Vec<Flowchart> {
@@ -90,7 +90,7 @@ impl TextRenderer<'_> {
         let mut tops: Vec<Money> = limits.chain([Money(u64::MAX)]).collect();
         tops.sort();
         tops.dedup();
-        let station = |(idx, outlets): (usize, &Outlets)| {
+        let station = |(idx, outlets): (usize, &ExitsByEnding)| {
             let stage = idx.checked_sub(1).and_then(|at| route.get(at));
             let title = match stage {
                 Some(stage) => format!("{idx}. {}", capital(&self.scenario.called(&stage.name))),
@@ -98,13 +98,13 @@ impl TextRenderer<'_> {
                 None => "Accepted".to_owned(),
             };
             let idle = if outlets.is_empty() { " No proposal reaches this step." } else { "" };
-            let text = stage.map_or_else(String::new, |stage| self.gist(stage) + idle);
-            Station { title, text, arrows: self.arrows(idx, stage, outlets, &tops) }
+            let text = stage.map_or_else(String::new, |stage| self.stage_summary(stage) + idle);
+            Station { title, text, arrows: self.stage_arrows(idx, stage, outlets, &tops) }
         };
-        Flowchart { stations: walk(route, &tops).iter().enumerate().map(station).collect() }
+        Flowchart { stations: trace_exits(route, &tops).iter().enumerate().map(station).collect() }
     }
 
-    fn gist(&self, stage: &Stage) -> String {
+    fn stage_summary(&self, stage: &Stage) -> String {
         let who = match stage.decider {
             Decider::Body(body) => members(self.scenario, body),
             Decider::OwnCell | Decider::Nobody => "the members of the proposer's team".to_owned(),
@@ -116,7 +116,7 @@ impl TextRenderer<'_> {
         capital(&format!("{told}{enough}{}{limit}{end}.", heavier(self.scenario, stage)))
     }
 
-    fn arrows(&self, idx: usize, stage: Option<&Stage>, outlets: &Outlets, tops: &[Money]) -> Vec<Arrow> {
+    fn stage_arrows(&self, idx: usize, stage: Option<&Stage>, outlets: &ExitsByEnding, tops: &[Money]) -> Vec<Arrow> {
         let leads = stage.map(|stage| [stage.on_pass, stage.on_block, stage.on_lapse]);
         let are_one = leads.is_some_and(|[_, block, lapse]| block == lapse);
         let cheapest = outlets.values().map(|ranges| ranges[0]).min();
@@ -154,15 +154,15 @@ impl TextRenderer<'_> {
 }
 
 /// The ways out of each box, for ranges of cost that end at these `tops`.
-fn walk(route: &Route, tops: &[Money]) -> Vec<Outlets> {
-    let mut outlets = vec![Outlets::new(); route.len() + 2];
+fn trace_exits(route: &Route, tops: &[Money]) -> Vec<ExitsByEnding> {
+    let mut outlets = vec![ExitsByEnding::new(); route.len() + 2];
     for (range, &cost) in tops.iter().enumerate() {
         let (mut open, mut seen) = (vec![(0, Ending::Pass, route::begin(route, cost))], vec![false; route.len()]);
         while let Some((from, ending, step)) = open.pop() {
             let to = match step {
                 Step::Enter(id) | Step::Escalate(id) | Step::Revise(id, _) => {
                     if !std::mem::replace(&mut seen[id.idx()], true) {
-                        open.extend(sequels(route, id, cost).map(|(ending, step)| (id.idx() + 1, ending, step)));
+                        open.extend(next_steps(route, id, cost).map(|(ending, step)| (id.idx() + 1, ending, step)));
                     }
                     Destination::Station(id.idx() + 1)
                 }
@@ -179,7 +179,7 @@ fn walk(route: &Route, tops: &[Money]) -> Vec<Outlets> {
 }
 
 /// What may follow a stage, before the first revision and after the last.
-fn sequels(route: &Route, id: StageId, cost: Money) -> impl Iterator<Item = (Ending, Step)> {
+fn next_steps(route: &Route, id: StageId, cost: Money) -> impl Iterator<Item = (Ending, Step)> {
     let stage = &route[id.idx()];
     let soonest = stage.mechanism.tempo(stage.at_meeting).soonest;
     let may_be =

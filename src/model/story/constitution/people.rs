@@ -9,13 +9,13 @@ use folkmoot_base::text::{Prose, at_least, counted, exact_part, is_plural};
 use folkmoot_base::units::BodyId;
 
 /// Members of a group that the text names one by one; more are left to the register.
-const NAMED: usize = 20;
+const MAX_NAMED_MEMBERS: usize = 20;
 
 impl TextRenderer<'_> {
     pub(super) fn members(&self) -> Chapter {
         let groups = &self.scenario.groups;
-        let all: Vec<String> = (0..groups.len()).map(|group| self.group(group)).collect();
-        let holdings = groups.iter().zip(&all).map(|(group, who)| (group.name.as_str(), self.holdings(group, who)));
+        let all: Vec<String> = (0..groups.len()).map(|group| self.describe_group(group)).collect();
+        let holdings = groups.iter().zip(&all).map(|(group, who)| (group.name.as_str(), self.holdings_clause(group, who)));
         let roll = match &groups[..] {
             [only] => format!("the organisation has {}", headcount(only.count)),
             _ => format!("the organisation consists of {}", list(&all)),
@@ -25,17 +25,17 @@ impl TextRenderer<'_> {
 
     pub(super) fn bodies(&self) -> Chapter {
         let bodies = self.scenario.bodies.iter().enumerate();
-        Chapter::of("Bodies", bodies.map(|(at, body)| (body.name.as_str(), self.body(BodyId::at(at)))))
+        Chapter::of("Bodies", bodies.map(|(at, body)| (body.name.as_str(), self.body_clause(BodyId::at(at)))))
     }
 
-    fn group(&self, group: usize) -> String {
+    fn describe_group(&self, group: usize) -> String {
         match (self.scenario.people(group), self.scenario.groups[group].count) {
             (name, n) if n == 1 || is_plural(&name) || name.ends_with("team") => so_many(&name, n),
             (name, n) => format!("the {} {name} members", count(n)),
         }
     }
 
-    fn holdings(&self, group: &Group, who: &str) -> Prose {
+    fn holdings_clause(&self, group: &Group, who: &str) -> Prose {
         let amount = |law: Distribution, is_listed: bool, fixed: &dyn Fn(f64) -> String, what: &str| match law {
             Distribution::Fixed(amount) if !is_listed => (amount > 0.0).then(|| fixed(amount)),
             _ => Some(format!("the {what} shown in the register")),
@@ -47,7 +47,7 @@ impl TextRenderer<'_> {
             let parts = [pledge.map(|pledge| format!("pledge{s} {pledge}")), tokens.map(|tokens| format!("hold{s} {tokens}"))];
             parts.into_iter().flatten().reduce(|one, other| format!("{one} and {other}")).map(|what| format!("{who} {what}"))
         };
-        let holdings = if (1..=NAMED).contains(&group.members.len()) {
+        let holdings = if (1..=MAX_NAMED_MEMBERS).contains(&group.members.len()) {
             let names: Vec<String> = (0..group.count).map(|place| group.name_of(place)).collect();
             let own = |(member, name): (&Member, &String)| {
                 let pledge = member.pledge.map(|amount| self.major(amount)).or_else(|| pledge(false));
@@ -77,10 +77,10 @@ impl TextRenderer<'_> {
             .and_any(earmark.map(|team| format!("it is earmarked for {team}")))
     }
 
-    fn body(&self, id: BodyId) -> Prose {
+    fn body_clause(&self, id: BodyId) -> Prose {
         let (scenario, name) = (self.scenario, self.name(id));
         let body = &scenario.bodies[id.idx()];
-        let groups: Vec<String> = body.groups.iter().map(|group| self.group(group.idx())).collect();
+        let groups: Vec<String> = body.groups.iter().map(|group| self.describe_group(group.idx())).collect();
         let n = body.members(&scenario.groups);
         let is_own_group = matches!(body.groups[..], [only] if scenario.people(only.idx()) == name);
         let seats = match (is_own_group || n == 0, is_plural(&name)) {
@@ -100,14 +100,14 @@ impl TextRenderer<'_> {
             .then(body.elected.as_ref().map(|election| election.provisions(&self.the(election.by), &|length| self.time(length))))
             .and_any(body.drawn.map(|n| format!("for each proposal, {} of them must be drawn by lot to decide", count(n))))
             .then(
-                body.meets
-                    .as_ref()
-                    .map(|meets| self.meetings(meets, if body.elected.is_some() { "those in office" } else { "the members" })),
+                body.meets.as_ref().map(|meets| {
+                    self.meetings_clause(meets, if body.elected.is_some() { "those in office" } else { "the members" })
+                }),
             )
             .then(budget)
     }
 
-    fn meetings(&self, meets: &Meetings, who: &str) -> Prose {
+    fn meetings_clause(&self, meets: &Meetings, who: &str) -> Prose {
         let quorum = |share| format!("it can decide only if {} of {who} are present", at_least(share, exact_part));
         let slots = |slots| format!("it takes up at most {}, the oldest first", counted(slots, "item"));
         Prose::of(format!("a meeting is held every {}", self.time(meets.every)))

@@ -45,7 +45,7 @@ pub fn prospects(scenario: &Scenario) -> Vec<Prospect> {
     for (id, kind) in scenario.kinds.iter().enumerate().map(|(at, kind)| (KindId::at(at), kind)) {
         for band in bands(&kind.route) {
             let mut ways = procedures.iter().filter(|way| way.kind == id && way.band.contains(band.cost()));
-            let control = ways.next().map(|way| renderer.control(way, ways.next().is_some())).unwrap_or_default();
+            let control = ways.next().map(|way| renderer.describe_control(way, ways.next().is_some())).unwrap_or_default();
             let time = renderer.lead_time(id, band.cost());
             prospects.push(Prospect { kind: kind.name.clone(), band, costs: renderer.band(id, band), time, control });
         }
@@ -60,7 +60,7 @@ impl TextRenderer<'_> {
     }
 
     /// Of teams that decide for themselves, one stands for all.
-    fn control(&self, procedure: &Procedure, has_peers: bool) -> String {
+    fn describe_control(&self, procedure: &Procedure, has_peers: bool) -> String {
         let example = procedure
             .own
             .filter(|_| has_peers && procedure.proposer.is_none())

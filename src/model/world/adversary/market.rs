@@ -38,7 +38,7 @@ impl World<'_> {
         }
         let price = price(covered);
         if covered > 0 && self.pay(price) {
-            self.transfer(Weight(covered), true);
+            self.transfer_tokens(Weight(covered), true);
             self.plot.position.bought += Weight(covered);
             self.plot.position.sold.0 = self.plot.position.sold.0.saturating_sub(covered);
             self.plot.position.cost = Money(self.plot.position.cost.0.saturating_add(price.0));
@@ -50,7 +50,7 @@ impl World<'_> {
     /// lots bring what one would.
     pub(super) fn sell(&mut self, most: Weight) {
         let Position { bought, cost, sold: before, .. } = self.plot.position;
-        let sold = self.transfer(most.min(bought), false);
+        let sold = self.transfer_tokens(most.min(bought), false);
         if sold.0 == 0 {
             return;
         }
@@ -73,7 +73,7 @@ impl World<'_> {
         let tokens = asked.min(self.on_offer()).min(Weight(prices.lendable.floor_of(self.plot.ledger.supply.0)));
         let fee = Money((self.worth_of(tokens) * prices.interest.value() * lasts.in_days().ceil()).ceil() as u64);
         if tokens.0 > 0 && self.pay(fee) {
-            self.plot.position.loan = Some((self.transfer(tokens, true), self.now + lasts.ticks(self.scenario.clock)));
+            self.plot.position.loan = Some((self.transfer_tokens(tokens, true), self.now + lasts.ticks(self.scenario.clock)));
             self.events.push(Event::Borrowed(fee));
         }
     }
@@ -81,7 +81,7 @@ impl World<'_> {
     /// The morning: a loan that is due goes back.
     pub(super) fn repay(&mut self) {
         if let Some((tokens, _)) = self.plot.position.loan.take_if(|(_, due)| *due <= self.now) {
-            self.transfer(tokens, false);
+            self.transfer_tokens(tokens, false);
         }
     }
 
@@ -99,13 +99,13 @@ impl World<'_> {
     fn on_offer(&self) -> Weight {
         let for_sale = self.scenario.organisation.prices.for_sale.floor_of(self.plot.ledger.supply.0);
         let left = Weight(for_sale.saturating_sub(self.plot.position.tokens()));
-        self.parties.side(true).next().map_or(Weight(0), |_| left.min(held(&self.parties, false)))
+        self.parties.side(true).next().map_or(Weight(0), |_| left.min(tokens_held(&self.parties, false)))
     }
 
     /// Moves tokens to the insiders, or from them, and says how many. Each gives in proportion to what it holds; insiders receive alike,
     /// others in proportion too.
-    fn transfer(&mut self, most: Weight, to_insiders: bool) -> Weight {
-        let [given, had] = [!to_insiders, to_insiders].map(|side| held(&self.parties, side).0);
+    fn transfer_tokens(&mut self, most: Weight, to_insiders: bool) -> Weight {
+        let [given, had] = [!to_insiders, to_insiders].map(|side| tokens_held(&self.parties, side).0);
         let (moved, n_takers) = (most.0.min(given), self.parties.side(to_insiders).count() as u64);
         if moved == 0 || n_takers == 0 {
             return Weight(0);
@@ -137,6 +137,6 @@ impl World<'_> {
     }
 }
 
-fn held(parties: &Parties, insiders: bool) -> Weight {
+fn tokens_held(parties: &Parties, insiders: bool) -> Weight {
     parties.side(insiders).map(|p| parties.tokens[p]).sum()
 }

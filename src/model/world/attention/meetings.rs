@@ -51,7 +51,7 @@ impl<'s> World<'s> {
     /// What an attender has not read is read at the meeting, at the expense of the days that follow.
     pub(crate) fn meet(&mut self) {
         for id in (0..self.scenario.bodies.len()).map(BodyId::at) {
-            let Some((meets, subject)) = self.meeting(id) else { continue };
+            let Some((meets, subject)) = self.todays_meeting(id) else { continue };
             self.call_together(id, meets, subject);
             let present = u32::try_from(self.agendas.present.len()).expect("members are counted in u32");
             let still_there = self.seats.members(id).filter(|party| self.parties.active[party.idx()]).count() as u64;
@@ -60,14 +60,14 @@ impl<'s> World<'s> {
             if quorate && present > 0 {
                 let mut slots = meets.slots.unwrap_or(u32::MAX);
                 self.hear_objections(id, &mut slots);
-                self.table(id, slots);
+                self.handle_agenda(id, slots);
             }
         }
     }
 
     /// Members who are known to miss today's meeting of a body; `None` if it has none.
     pub(in crate::world) fn apologies(&self, body: BodyId) -> Option<impl Iterator<Item = PartyId>> {
-        let (meets, subject) = self.meeting(body)?;
+        let (meets, subject) = self.todays_meeting(body)?;
         let is_excused = move |party: &PartyId| {
             let attendance =
                 self.scenario.groups[self.parties.group[party.idx()].idx()].attendance(&self.scenario.bodies[body.idx()], meets);
@@ -78,7 +78,7 @@ impl<'s> World<'s> {
     }
 
     /// Today's meeting of a body, with the address of its dice.
-    fn meeting(&self, id: BodyId) -> Option<(&'s Meetings, Key)> {
+    fn todays_meeting(&self, id: BodyId) -> Option<(&'s Meetings, Key)> {
         let body = &self.scenario.bodies[id.idx()];
         let meets = body.meets.as_ref().filter(|meets| (self.now.0 + 1).is_multiple_of(meets.every.0))?;
         Some((meets, body.key.nth(u64::from(self.now.0 / meets.every.0))))
@@ -117,7 +117,7 @@ impl<'s> World<'s> {
 
     /// Deals with the oldest items that somebody present may act on; the others wait and take no slot. Everybody present who may
     /// act on an item has read it then, and speaks.
-    fn table(&mut self, body: BodyId, slots: u32) {
+    fn handle_agenda(&mut self, body: BodyId, slots: u32) {
         let World { agendas, states, proposals, reading_queue, fresh, events, dice, parties, .. } = self;
         let minds = JudgementContext { scenario: self.scenario, dice, parties, proposals };
         let mut left = slots;

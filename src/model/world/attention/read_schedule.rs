@@ -16,7 +16,7 @@ use folkmoot_base::units::{PartyId, ProposalId, Tick};
 use std::ops::Range;
 
 /// Days that are kept apart; later ones share them.
-const DAYS: usize = 64;
+const CALENDAR_DAYS: usize = 64;
 
 /// Readers that are worked on at a time.
 pub(in crate::world) const TOGETHER: usize = 1024;
@@ -28,7 +28,7 @@ pub(in crate::world) fn some_at_a_time(range: Range<usize>) -> impl Iterator<Ite
 }
 
 /// A little less than one: a day that rounding puts after the right one is looked at a day early instead, never late.
-const BARELY: f64 = 1.0 - 1e-15;
+const JUST_BELOW_ONE: f64 = 1.0 - 1e-15;
 
 /// A proposal, and where it stands, or stood: another may be there by then.
 pub(in crate::world) type Subject = (Slot, ProposalId);
@@ -87,8 +87,8 @@ pub(in crate::world) struct Bench {
 impl ReadSchedule {
     /// Forgets all readers and entries and keeps the buffers.
     pub fn clear(&mut self) {
-        self.days.resize_with(DAYS, Entries::default);
-        for day in 0..DAYS {
+        self.days.resize_with(CALENDAR_DAYS, Entries::default);
+        for day in 0..CALENDAR_DAYS {
             let entries = std::mem::take(&mut self.days[day]);
             self.close(entries);
         }
@@ -112,7 +112,7 @@ impl ReadSchedule {
 
     /// The entries of a day, in the order in which they were noted. Give them back with [`ReadSchedule::close`].
     pub fn open(&mut self, day: Tick) -> Entries {
-        std::mem::take(&mut self.days[day.0 as usize % DAYS])
+        std::mem::take(&mut self.days[day.0 as usize % CALENDAR_DAYS])
     }
 
     /// Takes a worked-off day back for its buffer.
@@ -164,16 +164,16 @@ impl Notes<'_> {
     #[inline(always)]
     pub fn add(&mut self, reader: Entry, left: f64, from: Tick) {
         // Whoever reads nothing has an infinite wait: the last day that can be told.
-        let wait = (left / self.rate(reader.0) * BARELY) as u32;
-        let at = (from.0 as usize + wait as usize) % DAYS;
+        let wait = (left / self.rate(reader.0) * JUST_BELOW_ONE) as u32;
+        let at = (from.0 as usize + wait as usize) % CALENDAR_DAYS;
         if self.begun & (1 << at) == 0 {
-            self.begin(at);
+            self.first_reader(at);
         }
         self.schedule.days[at].readers.push(reader);
     }
 
     /// The first reader of a day.
-    fn begin(&mut self, at: usize) {
+    fn first_reader(&mut self, at: usize) {
         self.begun |= 1 << at;
         let ReadSchedule { days, spare, .. } = &mut *self.schedule;
         let day = &mut days[at];

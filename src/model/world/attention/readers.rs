@@ -223,9 +223,9 @@ impl Readers {
 
 /// Groups of more than these have their errors of judgement drawn together, others one by one when somebody has read: the numbers
 /// are the same.
-const FEW: u32 = 8;
+const MAX_SIZE_FOR_SINGLE_DRAWS: u32 = 8;
 
 /// Whether the errors of a group's members are drawn together and kept with the proposal.
 pub(in crate::world) fn keeps_luck(group: &Group) -> bool {
-    !group.alone && group.count > FEW
+    !group.alone && group.count > MAX_SIZE_FOR_SINGLE_DRAWS
 }

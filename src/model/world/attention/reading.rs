@@ -33,7 +33,7 @@ pub(in crate::world) struct JudgementContext<'w> {
 impl JudgementContext<'_> {
     /// Draws for a group what its members need, if that has not been done for this proposal, and for some groups the numbers that errors
     /// follow from: see [`keeps_luck`]. Whoever has read it already needs nothing.
-    fn draw(&self, state: &mut ProposalState, group: usize, bench: &mut Bench) {
+    fn draw_for_group(&self, state: &mut ProposalState, group: usize, bench: &mut Bench) {
         let ProposalState { readers, proposal, .. } = state;
         if std::mem::replace(&mut readers.drawn[group], true) {
             return;
@@ -57,7 +57,7 @@ impl JudgementContext<'_> {
 
     /// The uniform number that a reader's error of judgement follows from; anything for those who judge without error. One error
     /// per lineage and reader, the same in window, vote, appeal and resubmission: retrying buys no new dice.
-    fn luck(&self, state: &ProposalState, party: PartyId) -> f64 {
+    fn judgement_error_draw(&self, state: &ProposalState, party: PartyId) -> f64 {
         let p = party.idx();
         if state.readers.has(party, Marks::MAY_ERR) {
             return state.readers.luck[p];
@@ -74,7 +74,7 @@ impl JudgementContext<'_> {
     pub fn read(&self, state: &mut ProposalState, party: PartyId) -> bool {
         let is_new = !state.readers.has(party, Marks::READ);
         if is_new {
-            let error = math::normal_quantile(self.luck(state, party));
+            let error = math::normal_quantile(self.judgement_error_draw(state, party));
             state.readers.note_read(party, error);
         }
         is_new
@@ -97,7 +97,7 @@ impl World<'_> {
             return;
         }
         let minds = JudgementContext { scenario: self.scenario, dice, parties, proposals };
-        minds.draw(state, group, &mut reading_queue.schedule.bench);
+        minds.draw_for_group(state, group, &mut reading_queue.schedule.bench);
         let need = proposals.need[state.proposal.idx()];
         if self.scenario.groups[group].alone {
             self.lay_before_loners(slot, group, range);

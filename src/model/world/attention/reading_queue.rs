@@ -19,7 +19,7 @@ use folkmoot_base::units::{PartyId, ProposalId};
 
 /// One unread item.
 #[derive(Clone, Copy, Debug)]
-struct Item {
+struct UnreadItem {
     tag: f64,
     salience: f64,
     proposal: ProposalId,
@@ -38,7 +38,7 @@ pub(in crate::world) struct Paper {
 }
 
 /// The place of whoever reads each item alone.
-const ALONE: u32 = u32::MAX;
+const READS_ALONE: u32 = u32::MAX;
 
 /// The desks of all parties. Those who share their attention among their items have a place in its columns.
 #[derive(Clone, Debug, Default)]
@@ -54,7 +54,7 @@ pub(in crate::world) struct ReadingQueue {
     load: Vec<f64>,
     next: Vec<f64>,
     debt: Vec<f64>,
-    items: Vec<Vec<Item>>,
+    items: Vec<Vec<UnreadItem>>,
     /// Of those who read each item alone.
     pub(in crate::world) schedule: ReadSchedule,
 }
@@ -74,7 +74,7 @@ impl ReadingQueue {
     pub(in crate::world) fn add(&mut self, rate: f64, alone: bool) {
         self.schedule.rates.push(rate);
         if alone {
-            self.place.push(ALONE);
+            self.place.push(READS_ALONE);
             return;
         }
         let party = PartyId::at(self.place.len());
@@ -92,28 +92,28 @@ impl ReadingQueue {
     }
 
     /// The place of a sharer.
-    fn place(&self, party: PartyId) -> usize {
+    fn sharer_index(&self, party: PartyId) -> usize {
         self.place[party.idx()] as usize
     }
 
     /// Whether a party reads each item alone.
     pub(in crate::world) fn is_alone(&self, party: PartyId) -> bool {
-        self.place[party.idx()] == ALONE
+        self.place[party.idx()] == READS_ALONE
     }
 
     /// Puts an item on the desk of a sharer that still needs `need` items' worth of attention.
     pub(in crate::world) fn put(&mut self, party: PartyId, need: f64, paper: Paper) {
         let Paper { slot, proposal, salience } = paper;
-        let p = self.place(party);
+        let p = self.sharer_index(party);
         let tag = self.clock[p] + need / salience;
-        self.items[p].push(Item { tag, salience, proposal, slot });
+        self.items[p].push(UnreadItem { tag, salience, proposal, slot });
         self.next[p] = self.next[p].min(tag);
         self.pace[p] = f64::INFINITY;
     }
 
     /// Takes an item off the desk of a sharer; returns the attention that it still needed, `None` if it was not there.
     pub(in crate::world) fn take(&mut self, party: PartyId, slot: Slot) -> Option<f64> {
-        let p = self.place(party);
+        let p = self.sharer_index(party);
         let at = self.items[p].iter().position(|item| item.slot == slot)?;
         let item = self.remove(p, at);
         Some((item.tag - self.clock[p]) * item.salience)
@@ -124,7 +124,7 @@ impl ReadingQueue {
         if self.is_alone(party) {
             self.schedule.charge(party, items);
         } else {
-            let p = self.place(party);
+            let p = self.sharer_index(party);
             self.debt[p] += items;
         }
     }
@@ -156,7 +156,7 @@ impl ReadingQueue {
             }
             left -= until_next;
             self.clock[p] = self.next[p];
-            let at = self.first(p).expect("an item is due, so the desk is not empty");
+            let at = self.next_finished_item(p).expect("an item is due, so the desk is not empty");
             let item = self.remove(p, at);
             self.share_out(p);
             finished(self.sharer[p], item.slot);
@@ -164,12 +164,12 @@ impl ReadingQueue {
     }
 
     /// The item that is finished first; ties by proposal.
-    fn first(&self, p: usize) -> Option<usize> {
-        let order = |a: &Item, b: &Item| a.tag.total_cmp(&b.tag).then(a.proposal.cmp(&b.proposal));
+    fn next_finished_item(&self, p: usize) -> Option<usize> {
+        let order = |a: &UnreadItem, b: &UnreadItem| a.tag.total_cmp(&b.tag).then(a.proposal.cmp(&b.proposal));
         self.items[p].iter().enumerate().min_by(|a, b| order(a.1, b.1)).map(|(at, _)| at)
     }
 
-    fn remove(&mut self, p: usize, at: usize) -> Item {
+    fn remove(&mut self, p: usize, at: usize) -> UnreadItem {
         let item = self.items[p].swap_remove(at);
         if item.tag <= self.next[p] {
             self.next[p] = self.items[p].iter().map(|item| item.tag).fold(f64::INFINITY, f64::min);

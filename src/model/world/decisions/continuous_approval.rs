@@ -8,14 +8,14 @@ use folkmoot_base::units::{PartyId, Weight};
 
 /// The last proposal of a kind that was lifted in a stage: its approval, and whose that is.
 #[derive(Clone, Debug, Default)]
-struct InForce {
+struct ProposalInForce {
     approval: Weight,
     supporters: Vec<(PartyId, Weight)>,
 }
 
-impl InForce {
+impl ProposalInForce {
     /// Somebody no longer approves of it.
-    fn loses(&mut self, party: PartyId) {
+    fn withdraw_approval(&mut self, party: PartyId) {
         if let Some(at) = self.supporters.iter().position(|(supporter, _)| *supporter == party) {
             self.approval -= self.supporters.swap_remove(at).1;
         }
@@ -25,14 +25,17 @@ impl InForce {
 /// What is in force, by stage of a kind.
 #[derive(Default)]
 pub(in crate::world) struct Incumbents {
-    in_force: Vec<InForce>,
+    in_force: Vec<ProposalInForce>,
 }
 
 impl Incumbents {
     /// Nothing is in force.
     pub fn restart(&mut self, n_rows: usize) {
-        self.in_force.resize_with(n_rows, InForce::default);
-        let restarted = |there: &mut InForce| InForce { supporters: there.supporters.emptied(), ..InForce::default() };
+        self.in_force.resize_with(n_rows, ProposalInForce::default);
+        let restarted = |there: &mut ProposalInForce| ProposalInForce {
+            supporters: there.supporters.emptied(),
+            ..ProposalInForce::default()
+        };
         self.in_force.iter_mut().for_each(|there| *there = restarted(there));
     }
 
@@ -43,12 +46,12 @@ impl Incumbents {
 
     /// A party approves of something else.
     pub fn withdraw(&mut self, party: PartyId, row: usize) {
-        self.in_force[row].loses(party);
+        self.in_force[row].withdraw_approval(party);
     }
 
     /// A party has left.
     pub fn withdraw_everywhere(&mut self, party: PartyId) {
-        self.in_force.iter_mut().for_each(|there| there.loses(party));
+        self.in_force.iter_mut().for_each(|there| there.withdraw_approval(party));
     }
 }
 

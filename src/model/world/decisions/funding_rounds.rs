@@ -46,11 +46,11 @@ impl World<'_> {
         for (kind, of) in self.scenario.kinds.iter().enumerate() {
             for (stage, rule) in (0_u8..).zip(&of.route) {
                 if let Mechanism::Round(rule) = &rule.mechanism {
-                    if self.gather(rule, (kind, stage), &mut rounds.waiting) {
+                    if self.gather_waiting_proposals(rule, (kind, stage), &mut rounds.waiting) {
                         self.share_out(rule, &mut rounds);
                     }
                 } else if let Mechanism::Choice(rule) = &rule.mechanism
-                    && self.gather(rule, (kind, stage), &mut rounds.waiting)
+                    && self.gather_waiting_proposals(rule, (kind, stage), &mut rounds.waiting)
                 {
                     self.choose_each(rule, &mut rounds);
                 }
@@ -60,7 +60,7 @@ impl World<'_> {
     }
 
     /// Finds those who have waited in a stage for this morning, the oldest first; `false` if there are none.
-    fn gather(&self, rule: &dyn Rule, (kind, stage): (usize, u8), waiting: &mut Vec<Slot>) -> bool {
+    fn gather_waiting_proposals(&self, rule: &dyn Rule, (kind, stage): (usize, u8), waiting: &mut Vec<Slot>) -> bool {
         waiting.clear();
         waiting.extend(self.open_proposals.open().iter().copied().filter(|slot| {
             let state = &self.states[slot.idx()];

@@ -46,7 +46,7 @@ impl World<'_> {
     ///
     /// * `together`: the proposals, the oldest first.
     pub(in crate::world) fn choose(&mut self, rule: &Choice, together: &[Slot], slate: &mut Slate) {
-        slate.clear(together.len(), self.electorate_of(together));
+        slate.clear(together.len(), self.joint_electorate(together));
         let World { states, parties, events, .. } = self;
         for p in 0..parties.active.len() {
             let took_part = |slot: &&Slot| states[slot.idx()].readers.act[p] != Act::None;
@@ -65,7 +65,7 @@ impl World<'_> {
     }
 
     /// What everybody weighs together who has a say on any of the proposals: those who are still there, and those who have chosen.
-    fn electorate_of(&self, together: &[Slot]) -> Weight {
+    fn joint_electorate(&self, together: &[Slot]) -> Weight {
         let World { states, seats, parties, .. } = self;
         let body = seats.row(states[together[0].idx()].stage_state.row).body.expect("somebody chooses");
         let weighs = |party: PartyId| {

@@ -15,7 +15,7 @@ use folkmoot_base::units::{BodyId, Money, PartyId, Tick, distance_squared, moved
 
 /// An objection that waits for its judges.
 #[derive(Clone, Copy, Debug)]
-struct Objection {
+struct PendingObjection {
     slot: Slot,
     party: PartyId,
     judges: BodyId,
@@ -25,7 +25,7 @@ struct Objection {
 }
 
 /// Marks an objection that has been judged today.
-const RULED: Tick = Tick(u32::MAX - 1);
+const RULED_TODAY: Tick = Tick(u32::MAX - 1);
 
 /// An objection, and the judges who are asked about it today.
 #[derive(Clone, Copy, Debug)]
@@ -38,7 +38,7 @@ pub struct Hearing {
 /// Objections that wait, and the hearings of the day with their judges.
 #[derive(Default)]
 pub(in crate::world) struct PendingObjections {
-    objections: Vec<Objection>,
+    objections: Vec<PendingObjection>,
     hearings: Vec<Hearing>,
     judges: Vec<PartyId>,
 }
@@ -48,7 +48,7 @@ reusable!(PendingObjections: objections, hearings, judges);
 impl PendingObjections {
     /// What is judged at a hearing, of which proposal, and by whom.
     pub fn hearing(&self, hearing: &Hearing) -> (Ground, Slot, &[PartyId]) {
-        let Objection { ground, slot, .. } = self.objections[hearing.objection];
+        let PendingObjection { ground, slot, .. } = self.objections[hearing.objection];
         (ground, slot, &self.judges[hearing.first..][..hearing.n_judges])
     }
 
@@ -77,7 +77,7 @@ impl World<'_> {
     /// Judges have spoken: a tie lets the objection stand.
     pub(in crate::world) fn rule(&mut self, hearing: u32, upheld: u32, struck: u32) {
         let objection = self.objections.hearings[hearing as usize].objection;
-        let Objection { slot, party, .. } = self.objections.objections[objection];
+        let PendingObjection { slot, party, .. } = self.objections.objections[objection];
         let state = &mut self.states[slot.idx()];
         let weight = state.stage_state.weight[party.idx()];
         state.stage_state.pending.take(weight);
@@ -95,13 +95,13 @@ impl World<'_> {
         } else {
             self.states[slot.idx()].readers.act[party.idx()] = Act::None;
         }
-        self.objections.objections[objection].due = RULED;
+        self.objections.objections[objection].due = RULED_TODAY;
         self.events.push(Event::Judged(party, proposal, stands, upheld + struck));
     }
 
     /// Forgets the hearings of the day.
     pub(in crate::world) fn close_hearings(&mut self) {
-        self.objections.objections.retain(|objection| objection.due != RULED);
+        self.objections.objections.retain(|objection| objection.due != RULED_TODAY);
         self.objections.hearings.clear();
         self.objections.judges.clear();
     }
@@ -117,7 +117,7 @@ impl World<'_> {
         let listed = ground != Ground::PrivateInterest && listed;
         let row = self.stage_state(slot).row;
         let tests = stage.mechanism.tests();
-        if !listed || !tests.is_empty() && !self.claims((party, slot), ground).passes(tests) {
+        if !listed || !tests.is_empty() && !self.objection_claims((party, slot), ground).passes(tests) {
             return Some(false);
         }
         let judges = match stage.judge {
@@ -133,12 +133,12 @@ impl World<'_> {
         let state = &mut self.states[slot.idx()];
         state.readers.act[party.idx()] = Act::Judged;
         state.stage_state.pending.add(state.stage_state.weight[party.idx()]);
-        self.objections.objections.push(Objection { slot, party, judges, due, ground });
+        self.objections.objections.push(PendingObjection { slot, party, judges, due, ground });
         None
     }
 
     /// What is so of an objection, as far as the model knows it: see [`folkmoot_base::rules::objection::Test`].
-    fn claims(&self, (party, slot): (PartyId, Slot), ground: Ground) -> objection::Objection {
+    fn objection_claims(&self, (party, slot): (PartyId, Slot), ground: Ground) -> objection::Objection {
         let World { proposals, position, ideals, .. } = self;
         let (course, purpose) = (position.course(), position.purpose());
         let at = self.states[slot.idx()].proposal.idx();

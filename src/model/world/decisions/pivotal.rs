@@ -83,26 +83,26 @@ impl Counterfactual {
 
 /// What the seats of one run did, by act: in one walk over them, so that single seats are looked at only where one may count.
 #[derive(Clone, Copy, Debug)]
-struct Conduct {
+struct RunActions {
     /// Those who did it.
     sums: [Side; Act::ALL.len()],
     /// The heaviest of them.
     heaviest: [Option<(Weight, usize)>; Act::ALL.len()],
 }
 
-impl Conduct {
+impl RunActions {
     /// Of the readers in a range who are entitled, or were when they acted.
-    fn of(state: &ProposalState, range: Range<usize>) -> Conduct {
+    fn of(state: &ProposalState, range: Range<usize>) -> RunActions {
         let (first, weights) = (range.start, state.stage_state.weight.of(range.clone()));
         match state.stage_state.mandates.is_empty() {
-            true => Conduct::count(&state.readers, range, |p| Side { seats: 1, weight: weights[p - first] }),
-            false => Conduct::count(&state.readers, range, |p| state.stage_state.carries(p)),
+            true => RunActions::count(&state.readers, range, |p| Side { seats: 1, weight: weights[p - first] }),
+            false => RunActions::count(&state.readers, range, |p| state.stage_state.carries(p)),
         }
     }
 
     #[inline]
-    fn count(readers: &Readers, range: Range<usize>, carries: impl Fn(usize) -> Side) -> Conduct {
-        let mut conduct = Conduct { sums: [Side::default(); Act::ALL.len()], heaviest: [None; Act::ALL.len()] };
+    fn count(readers: &Readers, range: Range<usize>, carries: impl Fn(usize) -> Side) -> RunActions {
+        let mut conduct = RunActions { sums: [Side::default(); Act::ALL.len()], heaviest: [None; Act::ALL.len()] };
         // What is heavier than the heaviest so far: the first of equals is kept.
         let mut bars = [Weight(0); Act::ALL.len()];
         let seats = readers.act[range.clone()].iter().zip(&readers.marks[range.clone()]);
@@ -118,14 +118,14 @@ impl Conduct {
     }
 
     /// Whether anybody did anything.
-    fn acted(&self) -> bool {
+    fn has_any_action(&self) -> bool {
         self.sums.iter().skip(1).any(|side| side.seats > 0)
     }
 }
 
 /// What a member can do in a stage, as far as the rule counts it. Whether an objection that others judge would stand is not for
 /// its author to say, so it turns nothing.
-fn acts(stage: &Stage) -> &'static [Act] {
+fn possible_acts(stage: &Stage) -> &'static [Act] {
     match (stage.mechanism.asks(), stage.judge) {
         (Asks::Nothing | Asks::Choice(_), _) => &[],
         (Asks::Ballot, _) if stage.mechanism.takes_vetoes() => &[Act::None, Act::Yes, Act::No, Act::Abstain, Act::Veto],
@@ -140,28 +140,28 @@ fn acts(stage: &Stage) -> &'static [Act] {
 /// What has been tried within a run of seats, by act: whoever weighs no more than somebody who turned nothing turns nothing, whoever
 /// weighs no less than somebody who turned the stage turns it. No rule gives less weight more to say.
 #[derive(Clone, Copy)]
-struct Trials {
+struct TrialCache {
     /// Up to these weights, exclusive, nothing turns.
     nothing_below: [Weight; Act::ALL.len()],
     /// From these weights on something does.
     something_from: [Weight; Act::ALL.len()],
 }
 
-impl Trials {
-    const NOTHING: Trials =
-        Trials { nothing_below: [Weight(0); Act::ALL.len()], something_from: [Weight(u64::MAX); Act::ALL.len()] };
+impl TrialCache {
+    const UNTRIED: TrialCache =
+        TrialCache { nothing_below: [Weight(0); Act::ALL.len()], something_from: [Weight(u64::MAX); Act::ALL.len()] };
 
     /// Whether anybody may turn the stage, as far as the heaviest of each act tell.
     fn may_any_turn(
         &mut self,
         state: &ProposalState,
-        conduct: &Conduct,
+        conduct: &RunActions,
         acts: &[Act],
         mut trial: impl FnMut(usize) -> bool,
     ) -> bool {
         let mut turns = |act: &Act| {
             let heaviest = conduct.heaviest[*act as usize];
-            heaviest.is_some_and(|(weight, p)| self.turns(*act, weight, || trial(p)))
+            heaviest.is_some_and(|(weight, p)| self.is_decisive(*act, weight, || trial(p)))
         };
         !state.stage_state.mandates.is_empty() || acts.iter().any(&mut turns)
     }
@@ -174,7 +174,7 @@ impl Trials {
 
     /// Whether somebody turns the stage, by trial if that does not follow from earlier ones.
     #[inline]
-    fn turns(&mut self, act: Act, weight: Weight, trial: impl FnOnce() -> bool) -> bool {
+    fn is_decisive(&mut self, act: Act, weight: Weight, trial: impl FnOnce() -> bool) -> bool {
         if self.is_hopeless(act, weight) {
             return false;
         }
@@ -193,7 +193,7 @@ impl Trials {
 
 /// What does not change when somebody stays away.
 #[derive(Clone, Copy)]
-struct Frame<'s> {
+struct FixedFacts<'s> {
     stage: &'s Stage,
     ending: Ending,
     /// Where each ending leads: one way out for whatever is refused.
@@ -204,9 +204,9 @@ struct Frame<'s> {
     facts: Facts<'s>,
 }
 
-impl Frame<'_> {
+impl FixedFacts<'_> {
     /// Whether the proposal would have gone elsewhere, or nowhere.
-    fn differs(&self, without: &Counterfactual) -> bool {
+    fn changes_next_step(&self, without: &Counterfactual) -> bool {
         let mut facts = Facts {
             count: without.count,
             // With delegation no ballot counts as final here, so the stage is taken to its last day.
@@ -229,7 +229,7 @@ impl Frame<'_> {
 #[derive(Default)]
 pub(in crate::world) struct Scratch {
     without: Counterfactual,
-    conducts: Vec<Conduct>,
+    conducts: Vec<RunActions>,
     /// Whether nobody wants to know.
     is_off: bool,
 }
@@ -253,7 +253,7 @@ impl World<'_> {
                 step => step,
             }
         };
-        let frame = Frame {
+        let frame = FixedFacts {
             stage,
             ending,
             fates: Ending::ALL.map(fate),
@@ -262,34 +262,34 @@ impl World<'_> {
         };
         self.pivotal.conducts.clear();
         let row = self.seats.row(state.stage_state.row);
-        self.pivotal.conducts.extend(self.seats.runs(body).iter().map(|run| Conduct::of(state, run.up_to(row.seats))));
+        self.pivotal.conducts.extend(self.seats.runs(body).iter().map(|run| RunActions::of(state, run.up_to(row.seats))));
         self.note_decisive(&frame, slot);
         self.note_who_could_turn(&frame, slot, body);
     }
 
     /// Notes every party that some other act of its own would have turned the stage by.
-    fn note_who_could_turn(&mut self, frame: &Frame, slot: Slot, body: BodyId) {
+    fn note_who_could_turn(&mut self, frame: &FixedFacts, slot: Slot, body: BodyId) {
         let World { states, seats, parties, events, pivotal: Scratch { without, conducts, .. }, .. } = self;
         let state = &states[slot.idx()];
         let (row, readers) = (seats.row(state.stage_state.row), &state.readers);
-        let acts = acts(frame.stage);
+        let acts = possible_acts(frame.stage);
         for ((idx, run), conduct) in (0..).zip(seats.runs(body)).zip(conducts) {
             let mut turns_by_another_act = |p: usize| {
                 acts.iter().filter(|act| **act != readers.act[p]).any(|act| {
                     without.start(state);
                     without.drop(state, p, idx);
                     without.add(state, p, idx, *act);
-                    frame.differs(without)
+                    frame.changes_next_step(without)
                 })
             };
-            let mut trials = Trials::NOTHING;
+            let mut trials = TrialCache::UNTRIED;
             if !trials.may_any_turn(state, conduct, &Act::ALL, &mut turns_by_another_act) {
                 continue;
             }
             for p in run.up_to(row.seats) {
                 let (act, weight) = (readers.act[p], state.stage_state.carries(p).weight);
                 let may = || parties.active[p] && readers.marks[p].any(Marks::SEATED) && !state.stage_state.is_spoken_for(p);
-                if !trials.is_hopeless(act, weight) && may() && trials.turns(act, weight, || turns_by_another_act(p)) {
+                if !trials.is_hopeless(act, weight) && may() && trials.is_decisive(act, weight, || turns_by_another_act(p)) {
                     events.push(Event::CouldTurn(PartyId::at(p), state.proposal));
                 }
             }
@@ -298,27 +298,27 @@ impl World<'_> {
 
     /// Tells for whom the stage would have led elsewhere if they had not acted: each member, each group, the adversary's
     /// insiders.
-    fn note_decisive(&mut self, frame: &Frame, slot: Slot) {
+    fn note_decisive(&mut self, frame: &FixedFacts, slot: Slot) {
         let World { states, parties, events, proposals, pivotal: Scratch { without, conducts, .. }, .. } = self;
         let state = &states[slot.idx()];
         let (proposal, readers) = (state.proposal, &state.readers);
         for (group, run) in (0..).map(GroupId).zip(&state.stage_state.run_of).filter(|(_, run)| **run != NO_RUN) {
             let conduct = &conducts[*run as usize];
-            if !conduct.acted() {
+            if !conduct.has_any_action() {
                 continue;
             }
             without.start(state);
             Act::ALL.iter().for_each(|act| without.take(*act, conduct.sums[*act as usize], *run));
-            let mut together = frame.differs(without).then_some(Event::GroupDecisive(group, proposal));
+            let mut together = frame.changes_next_step(without).then_some(Event::GroupDecisive(group, proposal));
             let mut turns = |p: usize| {
                 without.start(state);
                 without.drop(state, p, *run);
-                frame.differs(without)
+                frame.changes_next_step(without)
             };
-            let mut trials = Trials::NOTHING;
+            let mut trials = TrialCache::UNTRIED;
             if trials.may_any_turn(state, conduct, &Act::ALL[1..], &mut turns) {
                 for p in self.scenario.groups[group.idx()].parties().filter(|p| readers.act[*p] != Act::None) {
-                    if trials.turns(readers.act[p], state.stage_state.carries(p).weight, || turns(p)) {
+                    if trials.is_decisive(readers.act[p], state.stage_state.carries(p).weight, || turns(p)) {
                         events.push(Event::Decisive(PartyId::at(p), proposal));
                     }
                     events.extend(together.take());
@@ -332,7 +332,7 @@ impl World<'_> {
             for p in (0..readers.act.len()).filter(was_bought) {
                 without.drop(state, p, state.stage_state.run_of[parties.group[p].idx()]);
             }
-            if frame.differs(without) {
+            if frame.changes_next_step(without) {
                 proposals.adversary_decisive[proposal.idx()] = true;
                 events.push(Event::AdversaryDecisive(proposal));
             }

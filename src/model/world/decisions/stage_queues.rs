@@ -8,7 +8,7 @@ use folkmoot_base::units::{ProposalId, StageId, Tick};
 
 /// A proposal that enters a stage on a coming morning.
 #[derive(Clone, Copy, Debug)]
-struct Opening {
+struct ScheduledOpening {
     at: Tick,
     proposal: ProposalId,
     stage: StageId,
@@ -19,7 +19,7 @@ struct Opening {
 /// What waits for a stage.
 #[derive(Default)]
 pub(in crate::world) struct Queues {
-    openings: Vec<Opening>,
+    openings: Vec<ScheduledOpening>,
     /// The last period that was given to a proposal, by stage of a kind.
     pipelines: Vec<Option<u64>>,
 }
@@ -33,24 +33,24 @@ impl Queues {
 
     /// A proposal enters a stage on this morning, or when its turn comes.
     pub fn join(&mut self, proposal: ProposalId, stage: StageId, at: Tick) {
-        self.openings.push(Opening { at, proposal, stage, paced: false });
+        self.openings.push(ScheduledOpening { at, proposal, stage, paced: false });
     }
 
     /// A proposal comes back to the stage that it was in, and needs no new period.
     pub fn rejoin(&mut self, proposal: ProposalId, stage: StageId, at: Tick) {
-        self.openings.push(Opening { at, proposal, stage, paced: true });
+        self.openings.push(ScheduledOpening { at, proposal, stage, paced: true });
     }
 
     /// The same, in front of all that waits.
     pub fn rejoin_in_front(&mut self, proposal: ProposalId, stage: StageId, at: Tick) {
-        self.openings.insert(0, Opening { at, proposal, stage, paced: true });
+        self.openings.insert(0, ScheduledOpening { at, proposal, stage, paced: true });
     }
 }
 
 impl World<'_> {
     /// Between two ticks: proposals that a stage has not let in, because it was full or their period has not begun.
     pub fn queued(&self) -> impl Iterator<Item = (ProposalId, StageId)> {
-        let is_held = |opening: &&Opening| {
+        let is_held = |opening: &&ScheduledOpening| {
             let stage = &self.scenario.kinds[self.kind_of(opening.proposal).idx()].route[opening.stage.idx()];
             opening.at < self.now || opening.paced && stage.one_per.is_some()
         };

@@ -35,14 +35,19 @@ impl Delegates {
             for group in &scenario.groups {
                 let trust = group.trusts.iter().find(|trust| trust.kinds.is_empty() || trust.kinds.contains(&kind.name));
                 let trust = trust.map(|trust| (trust.share.value(), &scenario.groups[trust.to.idx()]));
-                draw(delegates, group, trust, |purpose| dice.stream(purpose, key, group.key, 0));
+                draw_delegates(delegates, group, trust, |purpose| dice.stream(purpose, key, group.key, 0));
             }
         }
     }
 }
 
 /// Appends whom each member of a group trusts.
-fn draw(delegates: &mut Vec<Option<PartyId>>, group: &Group, trust: Option<(f64, &Group)>, stream: impl Fn(Purpose) -> Stream) {
+fn draw_delegates(
+    delegates: &mut Vec<Option<PartyId>>,
+    group: &Group,
+    trust: Option<(f64, &Group)>,
+    stream: impl Fn(Purpose) -> Stream,
+) {
     let Some((share, whom)) = trust else {
         delegates.extend((0..group.count).map(|_| None));
         return;

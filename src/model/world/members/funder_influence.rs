@@ -12,7 +12,7 @@ use folkmoot_base::units::{Money, Point, Tick};
 
 /// Where the leaders' wishes are drawn to: `(1 - weight) * own + pull`.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-struct Lean {
+struct FunderPull {
     /// Share of the wish that is not their own, 0 to 1.
     weight: f64,
     /// Sum of the funders' ideal points, each times its share.
@@ -22,7 +22,7 @@ struct Lean {
 /// The hold that funders have on those who lead.
 #[derive(Default)]
 pub(in crate::world) struct FunderInfluence {
-    lean: Lean,
+    lean: FunderPull,
     dependency: Vec<f64>,
 }
 
@@ -46,7 +46,7 @@ impl World<'_> {
     pub(crate) fn weigh_leverage(&mut self) {
         let scenario = self.scenario;
         let law = &scenario.organisation.leverage;
-        self.funder_influence.lean = Lean::default();
+        self.funder_influence.lean = FunderPull::default();
         // Who leans is moved every day; nobody else asks but metrics, at reporting dates.
         let leans = law.deference.num > 0 && scenario.bodies.iter().any(|body| body.kind == BodyKind::TopLevelCell);
         let reported = (self.now.0 + 1).is_multiple_of(scenario.report_every.0.max(1)) || self.now.0 + 1 >= scenario.horizon.0;
@@ -55,7 +55,7 @@ impl World<'_> {
         }
         let mut dependency = std::mem::take(&mut self.funder_influence.dependency);
         dependency.clear();
-        dependency.extend((0..self.treasury.funders().len()).map(|funder| self.promised(funder).major()));
+        dependency.extend((0..self.treasury.funders().len()).map(|funder| self.promised_funding(funder).major()));
         let days = scenario.clock.days(self.now.since(Tick(0)));
         let daily = (self.treasury.spent() + self.treasury.diverted()).major() / days.max(1.0);
         let coming = self.treasury.at_hand().major() + dependency.iter().sum::<f64>();
@@ -80,7 +80,7 @@ impl World<'_> {
     }
 
     /// What a funder is still to pay within the planning horizon, and may keep.
-    fn promised(&self, funder: usize) -> Money {
+    fn promised_funding(&self, funder: usize) -> Money {
         let scenario = self.scenario;
         let Funder { party, pledged, .. } = self.treasury.funders()[funder];
         let Some(Tranches { count, every }) = scenario.groups[self.parties.group[party.idx()].idx()].tranches else {

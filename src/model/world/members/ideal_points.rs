@@ -5,7 +5,7 @@ use folkmoot_base::units::{MAX_AXES, PartyId, Point};
 use std::ops::Range;
 
 /// Parties whose distances are worked out at a time.
-const TOGETHER: usize = 64;
+const DISTANCE_BATCH_SIZE: usize = 64;
 
 /// The ideal points of all parties. Axes that the scenario does not use are 0 everywhere.
 #[derive(Clone, Debug, Default)]
@@ -45,9 +45,9 @@ impl Ideals {
 
     /// Squared distances of consecutive parties from a point: calls `met` with some of them at a time.
     pub(in crate::world) fn distances(&self, range: Range<usize>, from: &Point, mut met: impl FnMut(Range<usize>, &[f64])) {
-        let mut sums = [0.0; TOGETHER];
-        for start in range.clone().step_by(TOGETHER) {
-            let some = start..range.end.min(start + TOGETHER);
+        let mut sums = [0.0; DISTANCE_BATCH_SIZE];
+        for start in range.clone().step_by(DISTANCE_BATCH_SIZE) {
+            let some = start..range.end.min(start + DISTANCE_BATCH_SIZE);
             let sums = &mut sums[..some.len()];
             sums.fill(0.0);
             for (column, from) in self.axes[..self.n_axes].iter().zip(*from) {

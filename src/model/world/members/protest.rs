@@ -30,7 +30,7 @@ impl World<'_> {
         let (Some(protest), Some(mut machine)) = (self.scenario.organisation.protest, self.protest_state.machine) else { return };
         let before = machine.state();
         let all_out = before == State::RageQuit && self.now >= self.protest_state.rage_quit_ends;
-        machine.step(self.now.0.into(), self.support(&protest, self.scenario.per_hundredth), all_out);
+        machine.step(self.now.0.into(), self.protest_support(&protest, self.scenario.per_hundredth), all_out);
         self.protest_state.machine = Some(machine);
         if machine.state() == before {
             return;
@@ -45,7 +45,7 @@ impl World<'_> {
     }
 
     /// Share of the weight that protests, in parts of one whole; those on their way out protest no more.
-    fn support(&self, protest: &Protest, per_hundredth: u64) -> u64 {
+    fn protest_support(&self, protest: &Protest, per_hundredth: u64) -> u64 {
         let World { parties, seats, .. } = self;
         let members = || seats.members(protest.body).map(PartyId::idx).filter(|p| parties.active[*p]);
         let mut all = Totals::default();

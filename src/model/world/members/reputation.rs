@@ -24,13 +24,13 @@ impl World<'_> {
         let reference = Money((scenario.value.size_one() * Money::MAJOR as f64) as u64);
         let points = rule.earned(self.proposals.cost[proposal.idx()], reference);
         match rule.earned_by {
-            Earner::Proposer => add(&mut self.parties.reputation, self.proposals.proposer[proposal.idx()].idx(), points),
+            Earner::Proposer => add_points(&mut self.parties.reputation, self.proposals.proposer[proposal.idx()].idx(), points),
             Earner::Cell => {
                 let team = scenario.groups[scenario.cells[cell.idx()].group.idx()].parties();
                 let there = team.clone().filter(|p| self.parties.active[*p]).count() as u64;
                 let each = Weight(points.0.checked_div(there).unwrap_or(0));
                 for p in team.filter(|p| self.parties.active[*p]) {
-                    add(&mut self.parties.reputation, p, each);
+                    add_points(&mut self.parties.reputation, p, each);
                 }
             }
         }
@@ -39,7 +39,7 @@ impl World<'_> {
 }
 
 /// Adds points, up to what leaves room for the sum of all.
-fn add(reputation: &mut [Weight], party: usize, points: Weight) {
+fn add_points(reputation: &mut [Weight], party: usize, points: Weight) {
     let most = u64::MAX / 2 / reputation.len() as u64;
     let Weight(points_before) = reputation[party];
     reputation[party] = Weight(points_before.saturating_add(points.0).min(most.max(points_before)));

@@ -13,18 +13,18 @@ use folkmoot_base::math;
 use folkmoot_base::units::{CellId, MAX_AXES, Tick};
 
 /// Steps that are worked out at a time.
-const AHEAD: usize = 64;
+const STEP_BATCH_SIZE: usize = 64;
 
 /// One axis of a walk.
 struct RandomWalk {
     stream: Stream,
-    steps: [f64; AHEAD],
+    steps: [f64; STEP_BATCH_SIZE],
 }
 
 impl RandomWalk {
     /// The step of this tick, standard normal. No tick may be left out.
     fn step(&mut self, now: Tick) -> f64 {
-        let at = now.0 as usize % AHEAD;
+        let at = now.0 as usize % STEP_BATCH_SIZE;
         if at == 0 {
             self.stream.fill(&mut self.steps);
             math::wide::normal_quantile(&mut self.steps);
@@ -47,7 +47,7 @@ impl RandomWalks {
         let begun = |axes: [Purpose; MAX_AXES], key| {
             let streams =
                 axes.into_iter().take(scenario.space.axes as usize).map(move |axis| dice.stream(axis, key, Key::NONE, 0));
-            streams.map(|stream| RandomWalk { stream, steps: [0.0; AHEAD] })
+            streams.map(|stream| RandomWalk { stream, steps: [0.0; STEP_BATCH_SIZE] })
         };
         if scenario.space.purpose_drift.0 > 0.0 {
             self.purpose.extend(begun(axes::PURPOSE, Key::NONE));
