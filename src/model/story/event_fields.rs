@@ -13,9 +13,7 @@ use serde_json::{Map, Value, json};
 pub fn facts(names: &Names, world: &World, now: Tick, event: &Event) -> Value {
     let clock = names.scenario.clock;
     let mut object = Map::new();
-    let mut put = |key: &str, value: Value| {
-        object.insert(key.to_owned(), value);
-    };
+    let mut put = |key: &str, value: Value| object.insert(key.to_owned(), value);
     put("tick", json!(now.0));
     put("day", json!(clock.days(now.since(Tick(0)))));
     put("event", json!(name(event)));

@@ -216,16 +216,12 @@ impl Scene<'_> {
 
 /// What became of objections.
 fn describe_ruling(who: &str, objections: usize, upheld: bool, (judges, struck): (u32, &str)) -> String {
-    let fate = match (upheld, objections == 1) {
-        (true, true) => format!("the objection of {who} is upheld"),
-        (true, false) => format!("the objections of {who} are upheld"),
-        (false, true) => format!("the objection of {who} is dismissed"),
-        (false, false) => format!("the objections of {who} are dismissed"),
-    };
+    let (noun, are) = if objections == 1 { ("objection", "is") } else { ("objections", "are") };
+    let ruling = if upheld { "upheld" } else { "dismissed" };
     let by = match (judges, upheld) {
         (0, true) => String::new(),
         (0, false) => format!(": {struck}"),
         (n, _) => format!(" by {}", counted(n, "judge")),
     };
-    fate + &by
+    format!("the {noun} of {who} {are} {ruling}{by}")
 }

@@ -110,17 +110,10 @@ fn describe_rule(scenario: &Scenario, route: &[Stage], stage: &Stage, who: &str)
 
 /// Who stays out, and how many requests there may be at a time.
 fn describe_restrictions(scenario: &Scenario, stage: &Stage) -> String {
-    let mut told = String::new();
-    if stage.recuses_proposer {
-        told += "; whoever asks has no say";
-    }
-    if let Some(n) = stage.at_a_time {
-        told += &format!("; {} at a time", counted(n, "request"));
-    }
-    if let Some(every) = stage.one_per {
-        told += &format!("; one request every {}", length(scenario.clock, every));
-    }
-    told
+    let recusal = stage.recuses_proposer.then(|| "; whoever asks has no say".to_owned());
+    let capacity = stage.at_a_time.map(|n| format!("; {} at a time", counted(n, "request")));
+    let rate = stage.one_per.map(|every| format!("; one request every {}", length(scenario.clock, every)));
+    [recusal, capacity, rate].into_iter().flatten().collect()
 }
 
 /// What follows where nothing comes of it, and after it has passed, where that is not what everybody expects.

@@ -64,11 +64,8 @@ fn describe_objections(tally: &Tally, weights: &mut WeightWords) -> String {
         parts.push(format!("{} upheld{}", counted(tally.upheld, "objection"), weights.behind(tally.standing)));
     }
     for (n, fate) in [(tally.struck, "dismissed"), (waiting, "not yet judged")] {
-        if n > 0 && parts.is_empty() {
-            parts.push(format!("{} {fate}", counted(n, "objection")));
-        } else if n > 0 {
-            parts.push(format!("{} {fate}", people(n)));
-        }
+        let number = if parts.is_empty() { counted(n, "objection") } else { people(n) };
+        parts.extend((n > 0).then(|| format!("{number} {fate}")));
     }
     if parts.is_empty() { "nobody objected".to_owned() } else { parts.join(", ") }
 }

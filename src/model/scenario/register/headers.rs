@@ -87,9 +87,7 @@ impl Register {
                 [one, other, ..] if word != "name" => {
                     let message =
                         format!("expected one column of {word}, found `{}` and `{}`", self.heading(one), self.heading(other));
-                    self.report(
-                        None,
-                        Severity::Error,
+                    self.report_error(
                         self.heading_place(other),
                         message,
                         &format!("choose one, as in `{}`", chosen.example.replace("Balance", self.heading(one))),
@@ -134,7 +132,7 @@ impl Register {
                 let headings: Vec<&str> = all().map(|at| self.heading(at)).take(30).collect();
                 let hint = error_messages::nearest_or_all(name, &headings).unwrap_or_default();
                 let message = format!("expected the column `{name}` that is chosen as `{word}`, found none");
-                self.report(None, Severity::Error, self.heading_place(0), message, &hint);
+                self.report_error(self.heading_place(0), message, &hint);
                 continue;
             };
             self.columns[at] = (*word).to_owned();

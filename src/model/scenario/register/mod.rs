@@ -126,13 +126,7 @@ impl Register {
         for name in known {
             if let Some(second) = (0..register.columns.len()).filter(|at| register.columns[*at] == *name).nth(1) {
                 let message = format!("expected every column once, found `{name}` twice");
-                register.report(
-                    None,
-                    Severity::Error,
-                    register.heading_place(second),
-                    message,
-                    "remove the column that should not be used",
-                );
+                register.report_error(register.heading_place(second), message, "remove the column that should not be used");
             }
         }
         register.check_rows(&read);
@@ -225,6 +219,11 @@ impl Register {
         self.notes.iter().cloned().chain(self.faults.problems(self.rows.len())).collect()
     }
 
+    /// Records an error that is never grouped with those of other rows.
+    fn report_error(&mut self, place: Place, message: String, hint: &str) {
+        self.report(None, Severity::Error, place, message, hint);
+    }
+
     /// Removes rows, given in ascending order, with a warning that says `why` of each.
     fn leave_out(&mut self, rows: &[usize], why: &'static str, hint: &str) {
         self.report_left_out(rows, why, hint);
@@ -277,7 +276,7 @@ impl Register {
         let mut cells = unnamed.flat_map(|column| (0..self.n_rows()).map(move |row| (row, column)));
         if let Some((row, column)) = cells.find(|(row, column)| !self.text(*row, *column).is_empty()) {
             let message = format!("expected a name above every column, found `{}` in an unnamed column", self.text(row, column));
-            self.report(None, Severity::Error, self.place(row, column), message, "name the column, or remove it");
+            self.report_error(self.place(row, column), message, "name the column, or remove it");
         }
         self.infer_mark();
     }

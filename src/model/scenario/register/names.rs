@@ -113,9 +113,7 @@ impl Register {
     pub(super) fn check_incomplete(&mut self, name: Option<usize>) {
         let rows = || 0..self.n_rows();
         let bare: Vec<bool> = rows().map(|row| self.figures.iter().all(|at| self.text(row, *at).is_empty())).collect();
-        let is_nameless =
-            |row| name.is_some_and(|name| self.name_columns.iter().chain([&name]).all(|at| self.text(row, *at).is_empty()));
-        let nameless: Vec<bool> = rows().map(is_nameless).collect();
+        let nameless: Vec<bool> = rows().map(|row| self.is_nameless(row, name)).collect();
         let [few_bare, few_nameless] = [&bare, &nameless].map(|rows| 2 * rows.iter().filter(|row| **row).count() <= rows.len());
         for row in (0..bare.len()).filter(|row| bare[*row] || nameless[*row]) {
             let column = self.label_column(row, name);
@@ -155,5 +153,10 @@ impl Register {
     pub(super) fn label_column(&self, row: usize, name: Option<usize>) -> usize {
         let others = (0..self.columns.len()).filter(|at| !self.is_ignored(*at));
         name.into_iter().chain(others).find(|at| !self.text(row, *at).is_empty()).unwrap_or(0)
+    }
+
+    /// Whether the table has a column of names and this row leaves every such column empty.
+    pub(super) fn is_nameless(&self, row: usize, name: Option<usize>) -> bool {
+        name.is_some_and(|name| self.name_columns.iter().chain([&name]).all(|at| self.text(row, *at).is_empty()))
     }
 }

@@ -120,9 +120,7 @@ impl Register {
     /// * `name`, `amounts`: columns.
     pub fn check_members(&mut self, name: Option<usize>, amounts: &[usize]) {
         let rows = 0..self.n_rows();
-        let is_nameless = |row: usize| {
-            name.is_some_and(|name| self.name_columns.iter().chain([&name]).all(|at| self.text(row, *at).is_empty()))
-        };
+        let is_nameless = |row: usize| self.is_nameless(row, name);
         let few_nameless = 2 * rows.clone().filter(|row| is_nameless(*row)).count() <= rows.len();
         let label = |row: usize| match RowLabel::classify(self.text(row, self.label_column(row, name))) {
             RowLabel::Member if few_nameless && is_nameless(row) => RowLabel::Possible,
