@@ -128,9 +128,7 @@ pub fn procedures(scenario: &Scenario) -> Vec<Procedure> {
                 let stages = motion.compound_game(false).0;
                 let is_own = stages.iter().any(|(stage, _)| kind.route[stage.idx()].decider == Decider::OwnCell);
                 let own = is_own.then_some(scenario.sources[source.idx()].body);
-                cases.extend(
-                    motion.distinct_proposers(&stages).into_iter().map(|proposer| (own, ProposalCase { proposer, ..motion })),
-                );
+                cases.extend(motion.proposer_set(&stages).into_iter().map(|proposer| (own, ProposalCase { proposer, ..motion })));
             }
             cases.sort_by_key(|(own, motion)| (motion.proposer, *own));
             cases.dedup_by_key(|(own, motion)| (motion.proposer, *own));
@@ -194,18 +192,17 @@ struct ProposalCase<'w> {
 
 impl ProposalCase<'_> {
     fn procedure(&self, own: Option<BodyId>) -> Procedure {
-        let (stages, control) = self.analyse_control(false);
+        let (stages, control) = self.find_control(false);
         let is_elected = stages.iter().any(|stage| self.body_election(*stage).is_some());
         let mut notes: Vec<&str> = stages.iter().flat_map(|stage| self.stage_assumptions(*stage)).collect();
         notes.sort_unstable();
         notes.dedup();
-        let (kind, by_election) =
-            (self.scenario.sources[self.source.idx()].kind, is_elected.then(|| self.analyse_control(true).1));
+        let (kind, by_election) = (self.scenario.sources[self.source.idx()].kind, is_elected.then(|| self.find_control(true).1));
         let bypassed = stages.iter().copied().filter(|stage| self.is_bypassed_by_lapse(*stage)).collect();
         Procedure { kind, band: self.band, own, proposer: self.proposer, stages, bypassed, notes, control, by_election }
     }
 
-    fn analyse_control(&self, electors_play: bool) -> (Vec<StageId>, Result<Control, &'static str>) {
+    fn find_control(&self, electors_play: bool) -> (Vec<StageId>, Result<Control, &'static str>) {
         let (stages, game) = self.compound_game(electors_play);
         let players = |(stage, assembly): &(StageId, Assembly)| match &assembly.seating {
             Seating::Election(election, electors) => Some((election.by, electors.clone())),
@@ -254,7 +251,7 @@ impl ProposalCase<'_> {
     }
 
     /// Of those who may ask: the first of each group who must stay out somewhere, and `None` for all who need not.
-    fn distinct_proposers(&self, stages: &[(StageId, Assembly)]) -> Vec<Option<PartyId>> {
+    fn proposer_set(&self, stages: &[(StageId, Assembly)]) -> Vec<Option<PartyId>> {
         let stays_out = |party: &PartyId| {
             let mut recusing = stages.iter().filter(|(stage, _)| self.route[stage.idx()].recuses_proposer);
             recusing.any(|(_, assembly)| assembly.seats.binary_search_by_key(party, |(holder, _)| *holder).is_ok())

@@ -14,7 +14,7 @@ use folkmoot_base::rules::{Asks, Defect, Flaw, Next, Verdict};
 use folkmoot_base::units::PartyId;
 
 /// Keys and values that are tried as mends, the mildest first. A rule refuses those that it does not have.
-const CANDIDATE_FIXES: [(&str, &str); 11] = [
+const FIXES_TO_TRY: [(&str, &str); 11] = [
     ("cap", "\"30%\""),
     ("cap", "\"20%\""),
     ("cap", "\"10%\""),
@@ -29,7 +29,7 @@ const CANDIDATE_FIXES: [(&str, &str); 11] = [
 ];
 
 /// Stages for which mends are tried: each try reads the scenario anew.
-const MAX_STAGES_WITH_FIXES: usize = 8;
+const MAX_FIXED_STAGES: usize = 8;
 
 /// What a seat can do against all others.
 #[derive(Clone, Copy, PartialEq)]
@@ -61,10 +61,7 @@ pub fn all<'s>(world: &World<'s>) -> Vec<DecisiveSeat<'s>> {
 pub fn defects(scenario: &Scenario, seats: &[DecisiveSeat]) -> Vec<Defect> {
     let procedures = if seats.iter().any(|seat| seat.feat == SeatPower::Stop) { procedures(scenario) } else { Vec::new() };
     let lasting = seats.iter().filter(|seat| seat.has_last_word(&procedures));
-    lasting
-        .enumerate()
-        .map(|(idx, seat)| seat.to_defect(if idx < MAX_STAGES_WITH_FIXES { &CANDIDATE_FIXES } else { &[] }))
-        .collect()
+    lasting.enumerate().map(|(idx, seat)| seat.defect(if idx < MAX_FIXED_STAGES { &FIXES_TO_TRY } else { &[] })).collect()
 }
 
 impl<'s> DecisiveSeat<'s> {
@@ -128,7 +125,7 @@ impl<'s> DecisiveSeat<'s> {
         }
     }
 
-    fn to_defect(&self, mends: &[(&str, &str)]) -> Defect {
+    fn defect(&self, mends: &[(&str, &str)]) -> Defect {
         let DecisiveSeat { venue, party, .. } = *self;
         let (scenario, stage) = (venue.scenario, &venue.stage().name);
         let group = scenario.groups.iter().find(|group| group.parties().contains(&party.idx())).expect("a party has a group");

@@ -16,9 +16,7 @@ pub fn warnings(scenario: &Scenario, trial: &Observations, document: &Document) 
     let mut found = overloaded_cell_warnings(scenario, document);
     found.extend((0..scenario.bodies.len()).filter_map(|idx| full_agenda_warning(scenario, BodyId::at(idx), trial, document)));
     found.extend(
-        StageContext::all(scenario)
-            .iter()
-            .filter_map(|venue| stage_queue_warning(venue, trial.stages.get(&venue.key())?, document)),
+        StageContext::all(scenario).iter().filter_map(|venue| queue_warning(venue, trial.stages.get(&venue.key())?, document)),
     );
     found
 }
@@ -51,7 +49,7 @@ fn full_agenda_warning(scenario: &Scenario, id: BodyId, trial: &Observations, do
     })
 }
 
-fn stage_queue_warning(
+fn queue_warning(
     venue: &StageContext,
     &StageSample { n_opened, n_queued, .. }: &StageSample,
     document: &Document,

@@ -11,7 +11,7 @@ use folkmoot_base::theory::binomial;
 use folkmoot_base::units::{BodyId, Ratio, Ticks, Weight};
 
 /// Probabilities below this are left out of sums.
-const NEGLIGIBLE_PROBABILITY: f64 = 1e-15;
+const MIN_PROBABILITY: f64 = 1e-15;
 
 /// A stage that lapses before its rule's own time is over, or ends before its body meets.
 pub fn cut_short(venue: &StageContext) -> Option<Defect> {
@@ -88,8 +88,7 @@ pub fn lone_attender(world: &World, venue: &StageContext) -> Option<Defect> {
     if office(venue).is_some() || !passes(true) || passes(false) {
         return None;
     }
-    let chance =
-        attendance_distribution(world, venue.body_id()?, meets).get(1).copied().filter(|chance| *chance >= RARE_SHARE)?;
+    let chance = attendance_pmf(world, venue.body_id()?, meets).get(1).copied().filter(|chance| *chance >= RARE_SHARE)?;
     let message = format!(
         "one member of `{}` is the only one present at {} of its meetings, and decides for all",
         body.name,
@@ -105,7 +104,7 @@ pub fn void_meetings(world: &World) -> Vec<Defect> {
     let void = |(idx, body): (usize, &Body)| {
         let meets = body.meets.as_ref()?;
         let quorum = meets.quorum?;
-        let present = attendance_distribution(world, BodyId::at(idx), meets);
+        let present = attendance_pmf(world, BodyId::at(idx), meets);
         let seats = present.len() as u64 - 1;
         let needed = quorum.ceil_of(seats);
         let (name, path, chance) = (&body.name, meets_path(body, "quorum"), present[needed as usize..].iter().sum::<f64>());
@@ -121,7 +120,7 @@ pub fn void_meetings(world: &World) -> Vec<Defect> {
             Some(*sum)
         });
         let usual = share_below(Ratio { num: fewer.take_while(|sum| *sum <= RARE_SHARE).count() as u64, den: seats });
-        let chance = percent(chance.max(NEGLIGIBLE_PROBABILITY));
+        let chance = percent(chance.max(MIN_PROBABILITY));
         let message =
             format!("a meeting of `{name}` needs {needed} of {seats} members: the probability that enough attend is {chance}");
         let hint = format!("write `quorum = {usual}`, which nine meetings in ten reach");
@@ -131,7 +130,7 @@ pub fn void_meetings(world: &World) -> Vec<Defect> {
 }
 
 /// The probability of each number of members at a meeting, from none to all. They come independently, so it is exact.
-fn attendance_distribution(world: &World, id: BodyId, meets: &Meetings) -> Vec<f64> {
+fn attendance_pmf(world: &World, id: BodyId, meets: &Meetings) -> Vec<f64> {
     let (scenario, body) = (world.scenario(), &world.scenario().bodies[id.idx()]);
     let members: Vec<usize> = world.seats().members(id).map(|party| world.parties().group()[party.idx()].idx()).collect();
     let of_group =
@@ -141,8 +140,7 @@ fn attendance_distribution(world: &World, id: BodyId, meets: &Meetings) -> Vec<f
 
 /// The law of the sum of two independent counts.
 fn convolution(one: &[f64], other: &[f64]) -> Vec<f64> {
-    let likely =
-        |law: &[f64]| law.iter().copied().enumerate().filter(|(_, mass)| *mass > NEGLIGIBLE_PROBABILITY).collect::<Vec<_>>();
+    let likely = |law: &[f64]| law.iter().copied().enumerate().filter(|(_, mass)| *mass > MIN_PROBABILITY).collect::<Vec<_>>();
     let (mut sum, other) = (vec![0.0; one.len() + other.len() - 1], likely(other));
     for (i, p) in likely(one) {
         other.iter().for_each(|(j, q)| sum[i + j] += p * q);

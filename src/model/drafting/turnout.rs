@@ -18,7 +18,7 @@ const MAX_UNREAD_SHARE_OF_VETO: f64 = 0.5;
 const TARGET_UNREAD_SHARE: f64 = 0.4;
 
 /// Windows that are tried as mends, days.
-const CANDIDATE_WINDOW_DAYS: [u64; 6] = [3, 7, 14, 30, 60, 90];
+const WINDOWS_TO_TRY: [u64; 6] = [3, 7, 14, 30, 60, 90];
 
 /// Said of decisions that a [`rehearsal`] has brought about.
 const EXTRA_PROPOSALS_NOTE: &str = " (tested with extra proposals)";
@@ -191,8 +191,7 @@ fn sufficient_window(
     path: &str,
     mut try_under: impl FnMut(&Scenario) -> Option<StageSample>,
 ) -> Option<Length> {
-    let longer =
-        CANDIDATE_WINDOW_DAYS.iter().map(|days| Length::days(*days).ticks(venue.scenario.clock)).filter(|ticks| *ticks > limit);
+    let longer = WINDOWS_TO_TRY.iter().map(|days| Length::days(*days).ticks(venue.scenario.clock)).filter(|ticks| *ticks > limit);
     for length in longer.map(|ticks| venue.length(ticks)) {
         let scenario = honest(amended(venue.scenario, path.to_owned(), &length.to_string())?);
         if unread_share(&try_under(&scenario)?) <= TARGET_UNREAD_SHARE {

@@ -26,7 +26,7 @@ pub const METRICS: &[Metric] = &[
         definition: "Proposals decided per 30 days, whatever the outcome; in a time series, in the previous 30 days.",
         value: Value::Apart {
             run: |r| share_of(r.n_decisions() * MONTH_DAYS, r.days()),
-            at_date: |r| has_run_for_a_month(r).then(|| r.decided_lately(MONTH_DAYS).count() as f64),
+            at_date: |r| has_full_month(r).then(|| r.decided_lately(MONTH_DAYS).count() as f64),
         },
         ..BASE
     },
@@ -41,11 +41,10 @@ pub const METRICS: &[Metric] = &[
         value: Value::Apart {
             run: |r| {
                 let delivered = r.histories.iter().filter(|l| l.completed.is_some_and(|at| at >= r.warm_up));
-                share_of(delivered.map(History::value).sum::<f64>() * MONTH_DAYS, r.days()).filter(|_| has_paid_proposals(r))
+                share_of(delivered.map(History::value).sum::<f64>() * MONTH_DAYS, r.days()).filter(|_| has_paid_work(r))
             },
             at_date: |r| {
-                (has_run_for_a_month(r) && has_paid_proposals(r))
-                    .then(|| r.completed_lately(MONTH_DAYS).map(History::value).sum())
+                (has_full_month(r) && has_paid_work(r)).then(|| r.completed_lately(MONTH_DAYS).map(History::value).sum())
             },
         },
         ..BASE
@@ -154,12 +153,12 @@ pub const METRICS: &[Metric] = &[
 ];
 
 /// Whether any stream of proposals pays for something.
-fn has_paid_proposals(r: &Record) -> bool {
+fn has_paid_work(r: &Record) -> bool {
     r.scenario.sources.iter().any(|source| matches!(source.pays, Pays::Work(_) | Pays::AtOnce))
 }
 
 /// Whether the 30 days before the date have been observed whole.
-fn has_run_for_a_month(r: &Record) -> bool {
+fn has_full_month(r: &Record) -> bool {
     r.days() >= MONTH_DAYS
 }
 

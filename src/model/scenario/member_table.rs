@@ -58,8 +58,8 @@ fn read_member(register: &mut Register, columns: &[(usize, &str)], row: usize) -
             "attention" => member.attention = read_small_number(register, at, Rate::EXPECTED, parse_attention),
             "context" => member.context = read_small_number(register, at, "a share between 0 and 1", parse_share),
             "theta" => member.theta = read_small_number(register, at, "a number", |cell| Number::new(cell.parse().ok()?)),
-            "pledge" => member.pledge = read_amount(register, at, EXPECTED_PLEDGE, |cell| NonNegative::new(cell.parse().ok()?)),
-            "tokens" => member.tokens = read_amount(register, at, TokenAmount::EXPECTED, TokenAmount::parse),
+            "pledge" => member.pledge = read_cell(register, at, EXPECTED_PLEDGE, |cell| NonNegative::new(cell.parse().ok()?)),
+            "tokens" => member.tokens = read_cell(register, at, TokenAmount::EXPECTED, TokenAmount::parse),
             _ => {}
         }
     }
@@ -73,15 +73,10 @@ fn read_small_number<T>(
     expected: &'static str,
     accept: fn(&str) -> Option<T>,
 ) -> Option<T> {
-    accept(&register.text(at.0, at.1).replacen(',', ".", 1)).or_else(|| read_amount(register, at, expected, accept))
+    accept(&register.text(at.0, at.1).replacen(',', ".", 1)).or_else(|| read_cell(register, at, expected, accept))
 }
 
-fn read_amount<T>(
-    register: &mut Register,
-    at: (usize, usize),
-    expected: &'static str,
-    accept: fn(&str) -> Option<T>,
-) -> Option<T> {
+fn read_cell<T>(register: &mut Register, at: (usize, usize), expected: &'static str, accept: fn(&str) -> Option<T>) -> Option<T> {
     let read = accept(&register.number(at, expected, EMPTY_CELL_HINT)?);
     if read.is_none() {
         register.fault(at, expected, EMPTY_CELL_HINT);

@@ -46,7 +46,7 @@ pub fn told(scenario: &Scenario, control: &Result<Control, &'static str>) -> Str
             let carry = who_can(scenario, control, (&control.carry, "carry"));
             match control.stop.smallest.len() {
                 1 => format!("{carry} Any one of them can stop it alone."),
-                n => format!("{carry} Any {} can stop it.", format_count(n)),
+                n => format!("{carry} Any {} can stop it.", in_words(n)),
             }
         }
         Ok(control) => {
@@ -61,7 +61,7 @@ pub fn told(scenario: &Scenario, control: &Result<Control, &'static str>) -> Str
 fn who_can(scenario: &Scenario, control: &Control, (can, verb): (&Coalitions, &str)) -> String {
     let lot = if control.has_panel { ", whoever is drawn" } else { "" };
     let sentence = if can.parties.is_empty() {
-        let (parts, n) = (describe_coalition(scenario, control, &can.smallest, false), format_count(can.smallest.len()));
+        let (parts, n) = (describe_coalition(scenario, control, &can.smallest, false), in_words(can.smallest.len()));
         let against = if verb == "carry" && can.smallest.len() < control.n_parties { " against all others" } else { "" };
         match (can.is_proven, &parts[..]) {
             (true, [all]) if control.game.are_alike(control.game.parties()) => {
@@ -107,7 +107,7 @@ fn describe_coalition(scenario: &Scenario, control: &Control, parties: &[PartyId
     for (called, sitting, members, is_group) in bodies.chain(groups) {
         let sits = |party: &PartyId| sitting.binary_search(party).is_ok();
         let (own, others): (Vec<PartyId>, Vec<PartyId>) = left.iter().copied().partition(sits);
-        let (n, is_all) = (format_count(sitting.len()), own.len() == sitting.len());
+        let (n, is_all) = (in_words(sitting.len()), own.len() == sitting.len());
         let is_any = sitting.len() > 1 && (is_all || !singly && control.game.are_alike(sitting));
         if own.is_empty() || !is_any && !is_group {
             continue;
@@ -130,14 +130,12 @@ fn describe_coalition(scenario: &Scenario, control: &Control, parties: &[PartyId
             _ if is_any && singly => parts.push(format!("any one of the {n} {whom}")),
             2 if is_all => parts.push(format!("both {whom}")),
             _ if is_any && is_all => parts.push(format!("all {n} {whom}")),
-            some if is_any => parts.push(format!("{} of the {n} {whom}", format_count(some))),
+            some if is_any => parts.push(format!("{} of the {n} {whom}", in_words(some))),
             ..=MAX_NAMED_MEMBERS if is_all || !own.iter().any(|party| is_numbered(scenario, *party)) => parts.extend(named),
-            some if !singly && control.game.are_alike(&rest) => {
-                parts.push(format!("{} more of the {n} {whom}", format_count(some)))
-            }
+            some if !singly && control.game.are_alike(&rest) => parts.push(format!("{} more of the {n} {whom}", in_words(some))),
             1 if are_largest => parts.push(format!("the largest of the {n} {whom}")),
-            some if are_largest => parts.push(format!("{any}the {} largest of the {n} {whom}", format_count(some))),
-            some => parts.push(format!("{any}a certain {} of the {n} {whom}", format_count(some))),
+            some if are_largest => parts.push(format!("{any}the {} largest of the {n} {whom}", in_words(some))),
+            some => parts.push(format!("{any}a certain {} of the {n} {whom}", in_words(some))),
         }
         left = others;
     }
@@ -160,6 +158,6 @@ fn is_numbered(scenario: &Scenario, party: PartyId) -> bool {
     group.count > 1 && group.members.get(group.place_of(party) as usize).is_none_or(|member| member.name.is_empty())
 }
 
-fn format_count(n: usize) -> String {
+fn in_words(n: usize) -> String {
     text::count(n as u32)
 }

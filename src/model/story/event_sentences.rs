@@ -58,8 +58,7 @@ impl Scene<'_> {
             }
             Event::StageEnded(p, stage, how) => {
                 let (scenario, stage) = (self.names.scenario, self.names.stage(self.world, p, stage));
-                stage_outcome::told(scenario, stage, &moment.tally, how, self.now)
-                    + &self.describe_decisive(p, stage, &moment.tally)
+                stage_outcome::told(scenario, stage, &moment.tally, how, self.now) + &self.decisive_note(p, stage, &moment.tally)
             }
             Event::Escalated(p, stage) => format!("it is escalated to {}", self.names.stage(self.world, p, stage).name),
             Event::Revised(_) => "it goes back to its proposer, who concedes half".to_owned(),
@@ -168,7 +167,7 @@ impl Scene<'_> {
     }
 
     /// Who turned a stage, where a part of the body did.
-    fn describe_decisive(&self, p: ProposalId, stage: &Stage, tally: &Tally) -> String {
+    fn decisive_note(&self, p: ProposalId, stage: &Stage, tally: &Tally) -> String {
         let mut who = self.names.parties(&tally.decisive);
         if who.len() > 4 {
             who = vec![count(u32::try_from(who.len()).unwrap_or(u32::MAX)) + " members"];

@@ -51,7 +51,7 @@ impl<'s> Teller<'s> {
             Focus::Proposal(_) => {
                 let chosen = strands.iter().find(|strand| strand.about.is_some() && strand.about == self.chosen);
                 chosen
-                    .and_then(|strand| narrate_strand(&scene, strand, DetailLevel::Proposal))
+                    .and_then(|strand| narrate(&scene, strand, DetailLevel::Proposal))
                     .map(capitalise_line)
                     .into_iter()
                     .collect()
@@ -110,7 +110,7 @@ fn last_tick(world: &World) -> Tick {
 
 /// A strand in brief: what happens inside a stage is summed up by its end.
 fn summarise_strand(scene: &Scene, strand: &Strand) -> Option<String> {
-    let text = narrate_strand(scene, strand, DetailLevel::Run)?;
+    let text = narrate(scene, strand, DetailLevel::Run)?;
     let named = strand.moments.iter().any(|moment| matches!(moment.event, Event::Submitted(_)));
     match strand.about {
         Some(proposal) if !named => Some(format!("{}: {text}", scene.names.proposal(scene.world, proposal))),
@@ -118,7 +118,7 @@ fn summarise_strand(scene: &Scene, strand: &Strand) -> Option<String> {
     }
 }
 
-fn narrate_strand(scene: &Scene, strand: &Strand, story: DetailLevel) -> Option<String> {
+fn narrate(scene: &Scene, strand: &Strand, story: DetailLevel) -> Option<String> {
     let sentences = strand.moments.iter().filter(|moment| story_with(moment) <= story).map(|moment| scene.sentence(moment));
     let sentences: Vec<String> = sentences.collect();
     (!sentences.is_empty()).then(|| sentences.join("; ") + ".")

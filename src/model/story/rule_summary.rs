@@ -98,8 +98,7 @@ fn describe_rule(scenario: &Scenario, route: &[Stage], stage: &Stage, who: &str)
         (true, false) => " on what costs most",
     };
     let (told, blocked) = article(scenario, stage, who, on);
-    let blocked =
-        blocked.map_or_else(String::new, |enough| describe_next_step(scenario, route, (stage, stage.on_block), &enough));
+    let blocked = blocked.map_or_else(String::new, |enough| next_step_text(scenario, route, (stage, stage.on_block), &enough));
     format!(
         "{told}{}{blocked}{}{}",
         heavier(scenario, stage),
@@ -121,12 +120,12 @@ fn describe_other_endings(scenario: &Scenario, route: &[Stage], stage: &Stage) -
     let late = stage.lapses_after.map(|after| format!("if it is open after {}", length(scenario.clock, after)));
     let lapses = match (&late, stage.on_lapse) {
         (None, Next::Reject) => String::new(),
-        (None, next) => describe_next_step(scenario, route, (stage, next), &format!("if {}", stage.mechanism.lapses_as())),
-        (Some(late), next) => describe_next_step(scenario, route, (stage, next), late),
+        (None, next) => next_step_text(scenario, route, (stage, next), &format!("if {}", stage.mechanism.lapses_as())),
+        (Some(late), next) => next_step_text(scenario, route, (stage, next), late),
     };
     let passes = match stage.on_pass {
         Next::Continue => String::new(),
-        next => describe_next_step(scenario, route, (stage, next), "if it passes"),
+        next => next_step_text(scenario, route, (stage, next), "if it passes"),
     };
     lapses + &passes
 }
@@ -197,7 +196,7 @@ fn describe_meeting(scenario: &Scenario, meets: &Meetings, decider: Decider) -> 
 }
 
 /// What follows a stage in this case: `if two do`.
-fn describe_next_step(scenario: &Scenario, route: &[Stage], (stage, next): (&Stage, Next), case: &str) -> String {
+fn next_step_text(scenario: &Scenario, route: &[Stage], (stage, next): (&Stage, Next), case: &str) -> String {
     match next {
         Next::Escalate(to) if is_for_more(stage, &route[to.idx()]) => format!("; {case}, it is decided like larger requests"),
         Next::Escalate(to) => format!("; {case}, {}", describe_escalation(scenario, route, stage, &route[to.idx()], route.len())),

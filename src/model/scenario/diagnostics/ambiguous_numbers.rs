@@ -75,9 +75,7 @@ fn collect_ambiguities(key: &str, node: &Node, counted: bool, found: &mut Vec<(R
             found.extend(number_split_at_comma(elements, is_open));
             elements.iter().for_each(|element| collect_ambiguities(key, element, counted, found));
         }
-        DeValue::Float(number) if counted => {
-            found.extend(ambiguous_decimal_point(number.as_str()).map(|doubt| (node.span(), doubt)))
-        }
+        DeValue::Float(number) if counted => found.extend(ambiguous_decimal(number.as_str()).map(|doubt| (node.span(), doubt))),
         DeValue::String(text) => found.extend(in_text(key, text).map(|doubt| (node.span(), doubt))),
         _ => {}
     }
@@ -86,7 +84,7 @@ fn collect_ambiguities(key: &str, node: &Node, counted: bool, found: &mut Vec<(R
 /// A message and its hint.
 type Ambiguity = (String, String);
 
-fn ambiguous_decimal_point(number: &str) -> Option<Ambiguity> {
+fn ambiguous_decimal(number: &str) -> Option<Ambiguity> {
     let read = number.trim_end_matches('0').trim_end_matches('.');
     let hint = plainly(number).filter(|_| number.contains('.') && has_two_meanings(number))?;
     Some((format!("`{number}` is read as {read}: the point is a decimal point"), hint))
@@ -96,7 +94,7 @@ fn ambiguous_decimal_point(number: &str) -> Option<Ambiguity> {
 pub(in crate::scenario) fn in_text(key: &str, text: &str) -> Option<Ambiguity> {
     let words: Vec<&str> = text.split_whitespace().collect();
     if key == "constraints" {
-        return text.split([' ', '<', '>', '=']).find_map(ambiguous_decimal_point);
+        return text.split([' ', '<', '>', '=']).find_map(ambiguous_decimal);
     }
     let is_thing = |noun: &str| RATE_NOUNS.split(' ').any(|thing| thing == noun.to_lowercase().trim_end_matches('s'));
     match words[..] {
@@ -105,7 +103,7 @@ pub(in crate::scenario) fn in_text(key: &str, text: &str) -> Option<Ambiguity> {
             format!("`{count} {noun}` is read as {count}: `{noun}` is ignored"),
             format!("write `\"{}\"`", text.replacen(&format!("{noun} "), "", 1)),
         )),
-        _ => words.into_iter().find_map(ambiguous_decimal_point),
+        _ => words.into_iter().find_map(ambiguous_decimal),
     }
 }
 

@@ -162,9 +162,7 @@ impl<'t> MaskedLine<'t> {
         // A blank between digits separates thousands.
         let mut letters =
             code.char_indices().filter(|(at, c)| !(in_number(*at) && is_digit(code.as_bytes().get(at + c.len_utf8()))));
-        if let Some((at, letter, (name, plain))) =
-            letters.find_map(|(at, letter)| Some((at, letter, lookalike_character(letter)?)))
-        {
+        if let Some((at, letter, (name, plain))) = letters.find_map(|(at, letter)| Some((at, letter, lookalike_char(letter)?))) {
             let message = format!("expected plain characters outside quotes, found {name} (U+{:04X})", u32::from(letter));
             return one(at, letter.len_utf8(), message, &format!("{plain}; word processors and web pages insert this character"));
         }
@@ -266,7 +264,7 @@ impl<'t> MaskedLine<'t> {
 }
 
 /// Returns the name of a character that looks like a plain one or like none, and what to do about it.
-fn lookalike_character(letter: char) -> Option<(&'static str, &'static str)> {
+fn lookalike_char(letter: char) -> Option<(&'static str, &'static str)> {
     Some(match letter {
         '\u{A0}' | '\u{202F}' | '\u{2007}' => ("a no-break space", "replace it with an ordinary space"),
         '\u{2000}'..='\u{200A}' | '\u{3000}' => ("a typographic space", "replace it with an ordinary space"),

@@ -49,7 +49,7 @@ impl Scenario {
         authored(path, sets, |author| {
             let mut numbers = Vec::new();
             for (key, node) in in_order(&resolved.root).filter(|(key, _)| !NO_ASSUMPTIONS.contains(&key.get_ref().as_ref())) {
-                collect_parameters(key.get_ref(), node, author, &mut numbers);
+                add_parameters(key.get_ref(), node, author, &mut numbers);
             }
             numbers
         })
@@ -71,16 +71,15 @@ pub(in crate::scenario) fn authored<T>(
     Ok(ask(&author))
 }
 
-fn collect_parameters(path: &str, node: &Node, author: &Document, numbers: &mut Vec<Parameter>) {
+fn add_parameters(path: &str, node: &Node, author: &Document, numbers: &mut Vec<Parameter>) {
     match node.get_ref() {
         DeValue::Table(table) => {
-            in_order(table)
-                .for_each(|(key, node)| collect_parameters(&format!("{path}.{}", key.get_ref()), node, author, numbers));
+            in_order(table).for_each(|(key, node)| add_parameters(&format!("{path}.{}", key.get_ref()), node, author, numbers));
         }
         DeValue::Array(elements) => {
             for (idx, element) in elements.iter().enumerate() {
                 let name = name_of(element).map_or_else(|| idx.to_string(), str::to_owned);
-                collect_parameters(&format!("{path}.{name}"), element, author, numbers);
+                add_parameters(&format!("{path}.{name}"), element, author, numbers);
             }
         }
         value @ (DeValue::Integer(_) | DeValue::Float(_) | DeValue::String(_)) => {

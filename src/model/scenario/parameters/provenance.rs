@@ -51,7 +51,7 @@ const LABEL_KEYS: [&str; 5] = ["question", "title", "currency", "without", "name
 impl Stipulation {
     /// Those of one key and warrant together, in the order in which they first come.
     pub fn by_key<'p>(all: impl Iterator<Item = &'p Stipulation>) -> Vec<Vec<&'p Stipulation>> {
-        group_stipulations(all, |one, other| one.has_same_key(other) && one.warrant == other.warrant)
+        group_alike(all, |one, other| one.has_same_key(other) && one.warrant == other.warrant)
     }
 
     /// The path of some that have one key, with `*` where they differ.
@@ -80,11 +80,7 @@ impl Stipulation {
             true => value(&same[0].value),
             false => format!("{} ({})", value(&same[0].value), owners(&same.iter().map(owner).collect::<Vec<_>>().join(", "))),
         };
-        group_stipulations(alike.iter().copied(), |one, other| one.value == other.value)
-            .iter()
-            .map(told)
-            .collect::<Vec<_>>()
-            .join("; ")
+        group_alike(alike.iter().copied(), |one, other| one.value == other.value).iter().map(told).collect::<Vec<_>>().join("; ")
     }
 
     /// The members of a cell have the keys of any group.
@@ -95,7 +91,7 @@ impl Stipulation {
     }
 }
 
-fn group_stipulations<'p>(
+fn group_alike<'p>(
     all: impl Iterator<Item = &'p Stipulation>,
     are_alike: fn(&Stipulation, &Stipulation) -> bool,
 ) -> Vec<Vec<&'p Stipulation>> {
@@ -125,32 +121,21 @@ impl Scenario {
         let mut found = Vec::new();
         let is_of_the_model = |key: &str| !NO_ASSUMPTIONS.contains(&key) && !LABEL_KEYS.contains(&key);
         for (key, node) in in_order(&resolved.root).filter(|(key, _)| is_of_the_model(key.get_ref())) {
-            collect_leaves(key.get_ref().to_string(), node, &mut found);
+            add_leaves(key.get_ref().to_string(), node, &mut found);
         }
         authored(path, sets, |author| {
             let stipulation = |(path, term, node): (String, &'static Term, &Node)| {
                 let rows = node.get_ref().as_array().filter(|_| term.name == "members");
-                let (warrant, evidence) = if author.says(&path) || term.default.is_empty() {
-                    (Warrant::Author, "")
-                } else {
-                    default_warrant(&term.default)
-                };
+                let (warrant, evidence) =
+                    if author.says(&path) || term.default.is_empty() { (Warrant::Author, "") } else { warrant_of(&term.default) };
                 let value = rows.map_or_else(|| inline(node, &text), |rows| format!("{} rows", rows.len()));
-                Stipulation {
-                    applies: self.parameter_applies(term, &path),
-                    path,
-                    value,
-                    meaning: &term.meaning,
-                    warrant,
-                    evidence,
-                    term,
-                }
+                Stipulation { applies: self.is_in_use(term, &path), path, value, meaning: &term.meaning, warrant, evidence, term }
             };
             found.into_iter().map(stipulation).collect()
         })
     }
 
-    fn parameter_applies(&self, term: &Term, path: &str) -> bool {
+    fn is_in_use(&self, term: &Term, path: &str) -> bool {
         let mut stages = self.kinds.iter().flat_map(|kind| &kind.route);
         let group = self.groups.iter().find(|group| path.split('.').nth(1) == Some(&group.name));
         match term.path.replace("cells.*.people", "people.*").as_str() {
@@ -170,26 +155,22 @@ impl Scenario {
 }
 
 /// Values that are told as a whole: those in which nothing can be left to a default, and tables of members.
-fn collect_leaves<'n, 't>(path: String, node: &'n Node<'t>, found: &mut Vec<(String, &'static Term, &'n Node<'t>)>) {
+fn add_leaves<'n, 't>(path: String, node: &'n Node<'t>, found: &mut Vec<(String, &'static Term, &'n Node<'t>)>) {
     let is_whole = |term: &Term| term.name == "members" || term.descendants().iter().all(|part| part.default.is_empty());
     match (Term::at(&path), node.get_ref()) {
         (Some(term), _) if term.name == "name" => {}
         (Some(term), value) if is_whole(term) || value.is_str() => found.push((path, term, node)),
         (_, DeValue::Array(elements)) => {
             for (idx, element) in elements.iter().enumerate() {
-                collect_leaves(
-                    format!("{path}.{}", name_of(element).map_or_else(|| idx.to_string(), str::to_owned)),
-                    element,
-                    found,
-                );
+                add_leaves(format!("{path}.{}", name_of(element).map_or_else(|| idx.to_string(), str::to_owned)), element, found);
             }
         }
-        _ => entries(node).for_each(|(key, node)| collect_leaves(format!("{path}.{}", key.get_ref()), node, found)),
+        _ => entries(node).for_each(|(key, node)| add_leaves(format!("{path}.{}", key.get_ref()), node, found)),
     }
 }
 
 /// What the documentation of a default rests it on: evidence is a sentence of its own, or a clause that ends in its source.
-fn default_warrant(default: &'static str) -> (Warrant, &'static str) {
+fn warrant_of(default: &'static str) -> (Warrant, &'static str) {
     let cited = default.split_once("; ").filter(|(_, clause)| clause.ends_with(")."));
     let evidence = cited.or(default.split_once(". ")).map_or("", |(_, evidence)| evidence);
     match (default.contains("assumed"), evidence) {

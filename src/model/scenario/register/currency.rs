@@ -1,7 +1,7 @@
 //! Signs and codes of money that may come before or after an amount.
 
 /// Signs, each with the codes that it can stand for.
-const CURRENCY_SIGNS: [(&str, &str); 22] = [
+const SIGNS: [(&str, &str); 22] = [
     ("€", "EUR"),
     ("$", "USD CAD AUD NZD SGD HKD MXN ARS COP"),
     ("£", "GBP"),
@@ -27,8 +27,7 @@ const CURRENCY_SIGNS: [(&str, &str); 22] = [
 ];
 
 /// ISO 4217 codes of currencies with at most two decimals, besides those above.
-const CURRENCY_CODES: &str =
-    "AED BDT BGN CLP EGP GHS HUF IDR KES MAD MYR PEN PHP PKR RON SAR THB TWD TZS UAH UGX VND XAF XOF ZAR";
+const CODES: &str = "AED BDT BGN CLP EGP GHS HUF IDR KES MAD MYR PEN PHP PKR RON SAR THB TWD TZS UAH UGX VND XAF XOF ZAR";
 
 /// Currencies and tokens whose amounts may well have three decimals.
 const THREE_DECIMAL_CODES: &str = "BTC ETH DAI USDC USDT SOL DOT ATOM BHD JOD KWD OMR TND";
@@ -45,12 +44,9 @@ impl Currency {
     /// Reads a sign or a code, in any letter case.
     pub fn parse(text: &str) -> Option<Currency> {
         let text = text.strip_suffix('.').unwrap_or(text);
-        let sign = CURRENCY_SIGNS.iter().find(|(sign, _)| sign.eq_ignore_ascii_case(text));
-        let mut codes = CURRENCY_SIGNS
-            .iter()
-            .map(|(_, codes)| *codes)
-            .chain([CURRENCY_CODES, THREE_DECIMAL_CODES])
-            .flat_map(|codes| codes.split(' '));
+        let sign = SIGNS.iter().find(|(sign, _)| sign.eq_ignore_ascii_case(text));
+        let mut codes =
+            SIGNS.iter().map(|(_, codes)| *codes).chain([CODES, THREE_DECIMAL_CODES]).flat_map(|codes| codes.split(' '));
         let code = || codes.find(|code| code.eq_ignore_ascii_case(text)).map(|codes| Currency { codes, is_sign: false });
         sign.map(|(_, codes)| Currency { codes, is_sign: true }).or_else(code)
     }

@@ -53,15 +53,11 @@ pub(super) fn is_listed(list: &str, key: &str) -> bool {
 pub(super) fn score(cell: &str, known: &[&str], chosen: Chosen) -> usize {
     let is_exact = known.iter().chain(chosen.columns.iter().map(|(_, name)| name)).any(|name| name.eq_ignore_ascii_case(cell));
     // Quotes and separators in a cell mean that the line was split at the wrong mark.
-    if is_exact {
-        3
-    } else {
-        usize::from(!cell.contains(['"', ',', ';', '\t', '|']) && intended_column(cell, known).is_some()) * 2
-    }
+    if is_exact { 3 } else { usize::from(!cell.contains(['"', ',', ';', '\t', '|']) && guess_column(cell, known).is_some()) * 2 }
 }
 
 /// Returns the known column that a name may stand for: a synonym, or a name that differs by one letter.
-fn intended_column<'w>(name: &str, known: &[&'w str]) -> Option<&'w str> {
+fn guess_column<'w>(name: &str, known: &[&'w str]) -> Option<&'w str> {
     let name = key(name);
     let same = |word: &str| SYNONYMS.iter().any(|(known, others)| *known == word && is_listed(others, &name));
     let near = |word: &str| name.len() < 20 && strsim::damerau_levenshtein(&name, word) <= 1;
@@ -161,7 +157,7 @@ impl Register {
         let is_unread =
             |at: &usize| !self.is_ignored(*at) && !self.columns[*at].is_empty() && !known.contains(&self.columns[*at].as_str());
         let columns: Vec<(usize, Option<&str>)> =
-            (0..self.columns.len()).filter(is_unread).map(|at| (at, intended_column(self.heading(at), &free))).collect();
+            (0..self.columns.len()).filter(is_unread).map(|at| (at, guess_column(self.heading(at), &free))).collect();
         let numbers_lost = self.figures.is_empty() && columns.iter().any(|(_, word)| word.is_some_and(|word| word != "name"));
         for (at, word) in columns.iter().filter_map(|(at, word)| Some((*at, (*word)?))) {
             let (heading, place) = (self.heading(at), self.heading_place(at));
@@ -189,6 +185,6 @@ impl Register {
 
     /// A column that seems to be meant as `word`, as the table calls it.
     pub fn meant_as(&self, word: &str) -> Option<&str> {
-        (0..self.columns.len()).map(|at| self.heading(at)).find(|heading| intended_column(heading, &[word]).is_some())
+        (0..self.columns.len()).map(|at| self.heading(at)).find(|heading| guess_column(heading, &[word]).is_some())
     }
 }

@@ -19,21 +19,21 @@ pub enum Figure {
 const SCALE_SUFFIXES: [(&str, i32); 6] = [("k", 3), ("m", 6), ("mn", 6), ("mio", 6), ("million", 6), ("bn", 9)];
 
 /// A cell, split around its digits.
-struct NumberParts<'c> {
+struct Numeral<'c> {
     is_negative: bool,
     currency: Option<Currency>,
     digits: &'c str,
     power: i32,
 }
 
-impl<'c> NumberParts<'c> {
-    fn parse(cell: &'c str) -> Option<NumberParts<'c>> {
+impl<'c> Numeral<'c> {
+    fn parse(cell: &'c str) -> Option<Numeral<'c>> {
         let trim = |text: &'c str| text.trim_matches(is_blank);
         let Some(first) = cell.find(|c: char| c.is_ascii_digit()) else {
             // The accounting format writes zero as a dash beside the currency.
             let currency = trim(cell.trim_matches(|c| is_blank(c) || "-–—".contains(c)));
             let currency = Currency::parse(currency).filter(|_| cell.contains(['-', '–', '—']))?;
-            return Some(NumberParts { is_negative: false, currency: Some(currency), digits: "0", power: 0 });
+            return Some(Numeral { is_negative: false, currency: Some(currency), digits: "0", power: 0 });
         };
         let end = cell.rfind(|c: char| c.is_ascii_digit())? + 1;
         // The point of `.5` belongs to the number, that of `Fr.5` does not.
@@ -53,24 +53,19 @@ impl<'c> NumberParts<'c> {
             Some((power, if rest.is_empty() { None } else { Some(Currency::parse(rest).filter(|_| ahead.is_none())?) }))
         };
         let (power, behind) = [("", 0)].into_iter().chain(SCALE_SUFFIXES).find_map(scaled)?;
-        Some(NumberParts {
-            is_negative: before.contains(['-', '−']),
-            currency: ahead.or(behind),
-            digits: &cell[first..end],
-            power,
-        })
+        Some(Numeral { is_negative: before.contains(['-', '−']), currency: ahead.or(behind), digits: &cell[first..end], power })
     }
 }
 
 impl Figure {
     /// Returns the currency of a cell.
     pub fn currency(cell: &str) -> Option<Currency> {
-        NumberParts::parse(cell)?.currency
+        Numeral::parse(cell)?.currency
     }
 
     /// Reads a cell; `None` if it is no number.
     pub fn read(cell: &str) -> Option<Figure> {
-        let NumberParts { is_negative, digits, power, .. } = NumberParts::parse(cell)?;
+        let Numeral { is_negative, digits, power, .. } = Numeral::parse(cell)?;
         let sign = if is_negative { "-" } else { "" };
         match Figure::parse_unsigned(digits)? {
             Figure::One(number, mark) if power == 0 && !is_negative => Some(Figure::One(number, mark)),
@@ -88,25 +83,22 @@ impl Figure {
         let plain = cell.replace('_', "");
         let between_thousands = |c: char| is_blank(c) || "'’".contains(c);
         let grouped = plain.contains(between_thousands);
-        let plain = if grouped { strip_group_separators(&plain, between_thousands)? } else { plain };
+        let plain = if grouped { strip_grouping(&plain, between_thousands)? } else { plain };
         let marks: Vec<char> = plain.chars().filter(|c| !c.is_ascii_digit()).collect();
         match marks.as_slice() {
-            [] => Some(Figure::One(plain_decimal(&plain, "")?, None)),
+            [] => Some(Figure::One(join_parts(&plain, "")?, None)),
             [mark @ ('.' | ',')] => {
                 let (whole, fraction) = plain.split_once(*mark)?;
                 let clear = grouped || fraction.len() != 3 || whole.is_empty() || whole.len() > 3 || whole.starts_with('0');
                 match clear {
-                    true => Some(Figure::One(plain_decimal(whole, fraction)?, Some(*mark))),
+                    true => Some(Figure::One(join_parts(whole, fraction)?, Some(*mark))),
                     false => Some(Figure::Two(whole.to_owned(), *mark, fraction.to_owned())),
                 }
             }
             [first @ ('.' | ','), between @ .., last @ ('.' | ',')] if between.iter().all(|mark| mark == first) && !grouped => {
                 let (whole, fraction) = if first == last { (plain.as_str(), "") } else { plain.split_once(*last)? };
                 let before_fractions = if *first == '.' { ',' } else { '.' };
-                Some(Figure::One(
-                    plain_decimal(&strip_group_separators(whole, |c| c == *first)?, fraction)?,
-                    Some(before_fractions),
-                ))
+                Some(Figure::One(join_parts(&strip_grouping(whole, |c| c == *first)?, fraction)?, Some(before_fractions)))
             }
             _ => None,
         }
@@ -124,7 +116,7 @@ impl Figure {
 }
 
 /// Returns the digits without their group marks; `None` unless the groups have three digits, or two before the last as in India.
-fn strip_group_separators(text: &str, is_mark: impl Fn(char) -> bool) -> Option<String> {
+fn strip_grouping(text: &str, is_mark: impl Fn(char) -> bool) -> Option<String> {
     let groups: Vec<&str> = text.split(is_mark).collect();
     let [first, middle @ .., last] = groups.as_slice() else { return None };
     let is_grouped = |size: usize| {
@@ -138,7 +130,7 @@ fn strip_group_separators(text: &str, is_mark: impl Fn(char) -> bool) -> Option<
 }
 
 /// `whole.fraction` in plain digits; `None` without any.
-fn plain_decimal(whole: &str, fraction: &str) -> Option<String> {
+fn join_parts(whole: &str, fraction: &str) -> Option<String> {
     match (whole, fraction) {
         ("", "") => None,
         (_, "") => Some(whole.to_owned()),

@@ -53,13 +53,13 @@ impl RowLabel {
 }
 
 /// The amounts of one column, with their running sums.
-struct ColumnAmounts {
+struct Amounts {
     values: Vec<f64>,
     /// The error that rounding to the displayed decimals can add for each row.
     rounding: f64,
 }
 
-impl ColumnAmounts {
+impl Amounts {
     fn is_sum(&self, row: usize, sum: f64, n_rows: usize) -> bool {
         sum > 0.0 && (self.values[row] - sum).abs() <= 1e-9 * sum + self.rounding * (n_rows + 1) as f64
     }
@@ -130,7 +130,7 @@ impl Register {
         // A program that writes a workbook may store a formula without its value.
         let is_formula = |row| amounts.iter().any(|column| self.text(row, *column).starts_with("=SUM("));
         let mut is_sum: Vec<bool> = rows.clone().map(|row| labels[row] == RowLabel::Sum && is_formula(row)).collect();
-        let amounts: Vec<ColumnAmounts> = amounts.iter().map(|column| self.column_amounts(*column)).collect();
+        let amounts: Vec<Amounts> = amounts.iter().map(|column| self.column_amounts(*column)).collect();
         for column in amounts.iter().filter(|_| labels.iter().any(|label| *label != RowLabel::Member)) {
             is_sum.iter_mut().zip(column.labelled_sums(&labels)).for_each(|(is_sum, found)| *is_sum |= found);
         }
@@ -159,7 +159,7 @@ impl Register {
         self.check_incomplete(name);
     }
 
-    fn column_amounts(&self, column: usize) -> ColumnAmounts {
+    fn column_amounts(&self, column: usize) -> Amounts {
         let mut decimals = 0;
         let value = |row| {
             let number = self.plain(self.text(row, column))?;
@@ -167,10 +167,7 @@ impl Register {
             number.parse().ok()
         };
         let values = (0..self.n_rows()).map(value).map(|value| value.unwrap_or(0.0)).collect();
-        ColumnAmounts {
-            values,
-            rounding: if decimals < 2 { 0.0 } else { (0..decimals.min(20)).fold(0.5, |half, _| half / 10.0) },
-        }
+        Amounts { values, rounding: if decimals < 2 { 0.0 } else { (0..decimals.min(20)).fold(0.5, |half, _| half / 10.0) } }
     }
 
     /// Reports the rows of which only the label, only the number or only the place suggests that they are no members.

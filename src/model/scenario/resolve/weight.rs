@@ -50,13 +50,10 @@ impl Resolver<'_, '_> {
     fn check_held(&mut self, path: &str, mechanism: &Mechanism, decider: Decider, seats: &Roster) {
         let basis = mechanism.weighting().basis;
         for (measure, what, key) in [(Measure::Tokens, "tokens", "tokens"), (Measure::Contribution, "money", "pledge")] {
-            let poor = |groups: &[&Group]| !groups.is_empty() && !groups.iter().any(|group| may_hold_measure(group, measure));
+            let poor = |groups: &[&Group]| !groups.is_empty() && !groups.iter().any(|group| may_hold(group, measure));
             let body = seats.deciding(decider).find(|body| poor(&seats.groups_of(body)));
             let Some(body) = body.filter(|_| basis.reads(measure)) else { continue };
-            if measure == Measure::Tokens
-                && self.buys_tokens()
-                && seats.groups.iter().any(|group| may_hold_measure(group, measure))
-            {
+            if measure == Measure::Tokens && self.buys_tokens() && seats.groups.iter().any(|group| may_hold(group, measure)) {
                 continue;
             }
             let so = match (basis, mechanism.asks()) {
@@ -107,7 +104,7 @@ impl Resolver<'_, '_> {
 }
 
 /// Whether anybody in a group may have some of it.
-fn may_hold_measure(group: &Group, measure: Measure) -> bool {
+fn may_hold(group: &Group, measure: Measure) -> bool {
     let law = if measure == Measure::Tokens { group.tokens } else { group.pledge };
     let some = !matches!(law, Distribution::Fixed(each) if each <= 0.0);
     let own = |member: &crate::scenario::Member| match measure {

@@ -43,7 +43,7 @@ pub const UNCHANGED: &str = "unchanged";
 const EDIT_PREFIX: &str = "--set ";
 
 /// Words of a path: no scenario has one half as long.
-const MAX_PATH_SEGMENTS: usize = 20;
+const MAX_DEPTH: usize = 20;
 
 /// Writes `value` at the dotted `path`. A value that is not TOML is taken as a text.
 pub fn set<'t>(document: &mut Document<'t>, path: &'t str, value: &'t str) -> Result<(), Problems> {
@@ -55,11 +55,9 @@ pub fn set<'t>(document: &mut Document<'t>, path: &'t str, value: &'t str) -> Re
     };
     let mut offset = start + EDIT_PREFIX.len();
     let words = path.split('.').count();
-    if words > MAX_PATH_SEGMENTS {
-        let problem = document.problem(
-            Some(offset..offset + path.len()),
-            format!("expected a path of at most {MAX_PATH_SEGMENTS} parts, found {words}"),
-        );
+    if words > MAX_DEPTH {
+        let problem = document
+            .problem(Some(offset..offset + path.len()), format!("expected a path of at most {MAX_DEPTH} parts, found {words}"));
         return Err(problem.hint("`folkmoot check FILE --resolved` shows the keys that can be changed").into());
     }
     let mut segments = Vec::new();

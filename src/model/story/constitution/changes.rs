@@ -119,12 +119,7 @@ pub fn shifts(scenarios: [&Scenario; 2]) -> Vec<Shift> {
             // Where teams decide for themselves, one that both rule sets have stands for all.
             let team = |side: usize, way: &Procedure| way.own.map(|own| &scenarios[side].bodies[own.idx()].name);
             let same = ways(0).find_map(|old| ways(1).find(|new| team(0, old) == team(1, new)).map(|new| [Some(old), Some(new)]));
-            found.push(describe_power_shift(
-                scenarios,
-                kinds,
-                band,
-                same.unwrap_or_else(|| [0, 1].map(|side| ways(side).next())),
-            ));
+            found.push(power_shift_text(scenarios, kinds, band, same.unwrap_or_else(|| [0, 1].map(|side| ways(side).next()))));
         }
     }
     let has_moved = |shift: &Shift| shift.power.as_ref().is_some_and(|groups| !groups.is_empty());
@@ -147,7 +142,7 @@ fn corresponding_kinds([before, after]: [&Scenario; 2]) -> Vec<[KindId; 2]> {
     pairs.into_iter().map(|pair| pair.map(KindId::at)).collect()
 }
 
-fn describe_power_shift(scenarios: [&Scenario; 2], kinds: [KindId; 2], band: CostBand, ways: [Option<&Procedure>; 2]) -> Shift {
+fn power_shift_text(scenarios: [&Scenario; 2], kinds: [KindId; 2], band: CostBand, ways: [Option<&Procedure>; 2]) -> Shift {
     let clerks = scenarios.map(|scenario| TextRenderer { scenario });
     let team = (0..2).find_map(|side| Some(format!(", for a proposal from {}", clerks[side].the(ways[side]?.own?))));
     let indices = |side: usize| {

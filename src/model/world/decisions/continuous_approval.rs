@@ -8,12 +8,12 @@ use folkmoot_base::units::{PartyId, Weight};
 
 /// The last proposal of a kind that was lifted in a stage: its approval, and whose that is.
 #[derive(Clone, Debug, Default)]
-struct ProposalInForce {
+struct Incumbent {
     approval: Weight,
     supporters: Vec<(PartyId, Weight)>,
 }
 
-impl ProposalInForce {
+impl Incumbent {
     /// Somebody no longer approves of it.
     fn withdraw_approval(&mut self, party: PartyId) {
         if let Some(at) = self.supporters.iter().position(|(supporter, _)| *supporter == party) {
@@ -25,17 +25,14 @@ impl ProposalInForce {
 /// What is in force, by stage of a kind.
 #[derive(Default)]
 pub(in crate::world) struct Incumbents {
-    in_force: Vec<ProposalInForce>,
+    in_force: Vec<Incumbent>,
 }
 
 impl Incumbents {
     /// Nothing is in force.
     pub fn restart(&mut self, n_rows: usize) {
-        self.in_force.resize_with(n_rows, ProposalInForce::default);
-        let restarted = |there: &mut ProposalInForce| ProposalInForce {
-            supporters: there.supporters.emptied(),
-            ..ProposalInForce::default()
-        };
+        self.in_force.resize_with(n_rows, Incumbent::default);
+        let restarted = |there: &mut Incumbent| Incumbent { supporters: there.supporters.emptied(), ..Incumbent::default() };
         self.in_force.iter_mut().for_each(|there| *there = restarted(there));
     }
 
