@@ -190,7 +190,7 @@ pub enum Kind {
 
 impl Kind {
     /// An interval of a mean, cut to what such numbers can be.
-    fn within(self, interval: Interval) -> Interval {
+    fn clamp_interval(self, interval: Interval) -> Interval {
         let Interval { low, high, method } = interval;
         match self {
             Kind::YesNo | Kind::Share => Interval { low: low.max(0.0), high: high.min(1.0), method },
@@ -239,7 +239,7 @@ impl Summary {
 
     /// Puts another estimate in the place of the mean of all values.
     pub fn put(&mut self, mean: f64, error: Error, kind: Kind, level: f64) {
-        (self.mean, self.interval) = (mean, error.around(mean, level, Method::T).map(|interval| kind.within(interval)));
+        (self.mean, self.interval) = (mean, error.around(mean, level, Method::T).map(|interval| kind.clamp_interval(interval)));
     }
 
     /// The same, leaving the values sorted.
@@ -276,7 +276,9 @@ pub fn interval(values: &[f64], kind: Kind, level: f64) -> Option<Interval> {
         Kind::Count if n > 0 && zeros == n => {
             Some(Interval { low: 0.0, high: -math::ln(1.0 - level) / n as f64, method: Method::ExactBound })
         }
-        Kind::Share | Kind::Count | Kind::Amount | Kind::Mean => t_interval(values, level).map(|interval| kind.within(interval)),
+        Kind::Share | Kind::Count | Kind::Amount | Kind::Mean => {
+            t_interval(values, level).map(|interval| kind.clamp_interval(interval))
+        }
     }
 }
 

@@ -23,7 +23,7 @@ use unicode_width::{UnicodeWidthChar, UnicodeWidthStr};
 pub const NAME: usize = 60;
 
 /// Columns that one part of a message has at most.
-const PART: usize = 250;
+const MAX_MESSAGE_PART_WIDTH: usize = 250;
 
 /// Whether a character commands a terminal, turns or hides the text around it, or cannot stand in XML. What joins letters and signs
 /// (Persian, families of emoji) is no such.
@@ -33,7 +33,7 @@ pub fn is_hidden(letter: char) -> bool {
         || matches!(letter, '\u{2060}'..='\u{206f}' | '\u{feff}' | '\u{fff9}'..='\u{fffb}' | '\u{fffe}' | '\u{ffff}')
 }
 
-fn escaped(text: &str, is_hidden: impl Fn(char) -> bool) -> Cow<'_, str> {
+fn escape_hidden(text: &str, is_hidden: impl Fn(char) -> bool) -> Cow<'_, str> {
     if !text.contains(&is_hidden) {
         return Cow::Borrowed(text);
     }
@@ -43,12 +43,12 @@ fn escaped(text: &str, is_hidden: impl Fn(char) -> bool) -> Cow<'_, str> {
 
 /// The text on one line, with nothing in it that is not seen.
 pub fn visible(text: &str) -> Cow<'_, str> {
-    escaped(text, is_hidden)
+    escape_hidden(text, is_hidden)
 }
 
 /// The same of a text that has lines and tabs of its own. JSON stays the JSON that it was.
 pub fn visible_lines(text: &str) -> Cow<'_, str> {
-    escaped(text, |letter| is_hidden(letter) && !['\n', '\t'].contains(&letter))
+    escape_hidden(text, |letter| is_hidden(letter) && !['\n', '\t'].contains(&letter))
 }
 
 /// Columns that a text takes on a terminal.
@@ -89,20 +89,20 @@ pub fn name(text: &str) -> String {
 
 /// What is said to people about their own text: none of its parts is longer than a reader bears.
 pub fn message(text: &str) -> String {
-    visible_lines(&bearable(text)).into_owned()
+    visible_lines(&shorten_message_parts(text)).into_owned()
 }
 
 /// The same on one line.
 pub fn message_line(text: &str) -> String {
-    visible(&bearable(text)).into_owned()
+    visible(&shorten_message_parts(text)).into_owned()
 }
 
-fn bearable(text: &str) -> String {
-    text.split('`').map(|part| shortened(part, PART)).collect::<Vec<Cow<str>>>().join("`")
+fn shorten_message_parts(text: &str) -> String {
+    text.split('`').map(|part| shortened(part, MAX_MESSAGE_PART_WIDTH)).collect::<Vec<Cow<str>>>().join("`")
 }
 
 /// What a spreadsheet takes for the beginning of a formula.
-const FORMULA: [char; 6] = ['=', '+', '-', '@', '\t', '\r'];
+const FORMULA_PREFIXES: [char; 6] = ['=', '+', '-', '@', '\t', '\r'];
 
 fn is_number(text: &str) -> bool {
     let digits = text.strip_suffix('%').unwrap_or(text);
@@ -112,7 +112,7 @@ fn is_number(text: &str) -> bool {
 /// Whether a spreadsheet runs it, or would if the apostrophes before it were not there. A sign alone is none.
 fn is_formula(cell: &str) -> bool {
     let text = cell.trim_start_matches('\'');
-    text.len() > 1 && text.starts_with(FORMULA) && !is_number(cell)
+    text.len() > 1 && text.starts_with(FORMULA_PREFIXES) && !is_number(cell)
 }
 
 /// A cell of a CSV table that no spreadsheet runs.
@@ -127,9 +127,9 @@ pub fn unguarded(cell: &str) -> &str {
 
 /// A count in words up to twelve, then in digits; 0 is `no`.
 pub fn count(n: u32) -> String {
-    const WORDS: [&str; 13] =
+    const NUMBER_WORDS: [&str; 13] =
         ["no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten", "eleven", "twelve"];
-    WORDS.get(n as usize).map_or_else(|| format::count(n), |&word| word.to_owned())
+    NUMBER_WORDS.get(n as usize).map_or_else(|| format::count(n), |&word| word.to_owned())
 }
 
 /// A count and what is counted; the plural takes an `s`.

@@ -86,7 +86,7 @@ fn degroot(given: &Input) -> Result<Value, VectorError> {
 }
 
 fn hegselmann_krause(given: &Input) -> Result<Value, VectorError> {
-    const LIMIT: usize = 100_000;
+    const MAX_STEPS: usize = 100_000;
     let update = given.get("update")?;
     if !update.text()?.starts_with("synchronous") {
         return Err(update.refused("a synchronous update", "all members must update at the same time"));
@@ -107,24 +107,24 @@ fn hegselmann_krause(given: &Input) -> Result<Value, VectorError> {
         if number.negative { -size } else { size }
     };
     let opinions: Vec<BigInt> = first.iter().map(scaled).collect();
-    let ended = opinions::bounded_confidence(&opinions, &scaled(&reach), &unit, LIMIT);
+    let ended = opinions::bounded_confidence(&opinions, &scaled(&reach), &unit, MAX_STEPS);
     let ended = ended.ok_or_else(|| given.refused("opinions that converge", "the limit is 100 000 steps"))?;
     Ok(json!({ "cluster_sizes": ended.sizes, "cluster_positions": ended.positions, "steps_until_fixed": ended.steps }))
 }
 
-fn odd(n: &Input) -> Result<u32, VectorError> {
+fn read_odd_count(n: &Input) -> Result<u32, VectorError> {
     let voters = n.count()?;
     if voters % 2 == 1 { Ok(voters) } else { Err(n.refused("an odd number", "ties are not defined for this formula")) }
 }
 
 fn groseclose_snyder(given: &Input) -> Result<Value, VectorError> {
-    let n = odd(&given.get("n")?)?;
+    let n = read_odd_count(&given.get("n")?)?;
     let found = bribes::supermajority(n, given.get("rival_budget")?.real()?, given.get("intensity")?.real()?);
     Ok(json!({ "min_total_bribe": found.cost, "coalition": found.members, "minimal_winning_cost": found.bare_cost }))
 }
 
 fn pivotal_contract(given: &Input) -> Result<Value, VectorError> {
-    let n = odd(&given.get("n")?)?;
+    let n = read_odd_count(&given.get("n")?)?;
     let found = bribes::pivotal_contract(n, given.get("theta")?.real()?, given.get("eps")?.real()?);
     Ok(json!({
         "naive_cost": found.naive,
@@ -169,7 +169,7 @@ fn minimum_stake(given: &Input) -> Result<Value, VectorError> {
 
 fn concave_power_share(given: &Input) -> Result<Value, VectorError> {
     let real = |key: &str| given.get(key)?.real();
-    let share = bribes::power_share(given.get("high_fraction")?.chance()?, real("budget_ratio")?, real("alpha")?);
+    let share = bribes::power_share(given.get("high_fraction")?.probability()?, real("budget_ratio")?, real("alpha")?);
     Ok(json!({ "high_group_share": share }))
 }
 
@@ -185,7 +185,7 @@ fn sybil_gain(given: &Input) -> Result<Value, VectorError> {
 
 fn diamond_dybvig(given: &Input) -> Result<Value, VectorError> {
     let real = |key: &str| given.get(key)?.real();
-    let found = bank::contract(given.get("early_fraction")?.chance()?, real("R")?, real("crra_gamma")?);
+    let found = bank::contract(given.get("early_fraction")?.probability()?, real("R")?, real("crra_gamma")?);
     Ok(json!({
         "c1": found.early,
         "c2": found.late,
@@ -195,9 +195,9 @@ fn diamond_dybvig(given: &Input) -> Result<Value, VectorError> {
 }
 
 fn star_harm(given: &Input) -> Result<Value, VectorError> {
-    let leaves = given.get("leaves")?.few()?;
-    let centre = given.get("p_center")?.chance()?;
-    let mut voters = vec![given.get("p_leaf")?.chance()?; leaves];
+    let leaves = given.get("leaves")?.small_count()?;
+    let centre = given.get("p_center")?.probability()?;
+    let mut voters = vec![given.get("p_leaf")?.probability()?; leaves];
     voters.push(centre);
     Ok(json!({ "p_direct": power::majority_correct(&voters), "p_delegated": centre }))
 }

@@ -13,22 +13,22 @@ use folkmoot_base::units::Ratio;
 use serde_json::{Value, json};
 
 pub(super) const KINDS: &[Kind] = &[
-    Kind::engine("endtoend.optimistic_pass_rate", optimistic).lived(simulation::optimistic),
-    Kind::engine("endtoend.active_vote_pass_rate", active).lived(simulation::active),
-    Kind::engine("endtoend.escalation_latency", escalated).lived(simulation::escalated),
-    Kind::engine("quorum.poisson_binomial", quorum).lived(simulation::quorum),
-    Kind::engine("jury.condorcet", jury).lived(simulation::jury),
-    Kind::engine("behaviour.bounded_attention", bounded_attention).lived(simulation::bounded_attention),
-    Kind::engine("capture.sortition_panel", sortition_panel).lived(simulation::sortition_panel),
-    Kind::engine("queue.mmc", mmc).lived(simulation::mmc),
-    Kind::engine("queue.md1", md1).lived(simulation::md1),
-    Kind::engine("queue.review_window", review_window).lived(simulation::review_window),
-    Kind::engine("queue.periodic_meeting", periodic_meeting).lived(simulation::periodic_meeting),
-    Kind::engine("queue.slotted_capacity", slotted_capacity).lived(simulation::slotted_capacity),
+    Kind::engine("endtoend.optimistic_pass_rate", optimistic_review_form).simulated_by(simulation::optimistic),
+    Kind::engine("endtoend.active_vote_pass_rate", active_vote_form).simulated_by(simulation::active),
+    Kind::engine("endtoend.escalation_latency", escalation_form).simulated_by(simulation::escalated),
+    Kind::engine("quorum.poisson_binomial", quorum_form).simulated_by(simulation::quorum),
+    Kind::engine("jury.condorcet", jury_theorem_form).simulated_by(simulation::jury),
+    Kind::engine("behaviour.bounded_attention", bounded_attention).simulated_by(simulation::bounded_attention),
+    Kind::engine("capture.sortition_panel", sortition_panel).simulated_by(simulation::sortition_panel),
+    Kind::engine("queue.mmc", mmc_queue).simulated_by(simulation::mmc),
+    Kind::engine("queue.md1", md1_queue).simulated_by(simulation::md1),
+    Kind::engine("queue.review_window", review_window).simulated_by(simulation::review_window),
+    Kind::engine("queue.periodic_meeting", periodic_meeting).simulated_by(simulation::periodic_meeting),
+    Kind::engine("queue.slotted_capacity", slotted_capacity).simulated_by(simulation::slotted_capacity),
 ];
 
 /// Two lists of the same members.
-fn paired<A: Copy, B: Copy>(given: &Input, a: &[A], b: &[B]) -> Result<Vec<(A, B)>, VectorError> {
+fn zip_member_lists<A: Copy, B: Copy>(given: &Input, a: &[A], b: &[B]) -> Result<Vec<(A, B)>, VectorError> {
     if a.len() == b.len() {
         Ok(a.iter().copied().zip(b.iter().copied()).collect())
     } else {
@@ -36,8 +36,8 @@ fn paired<A: Copy, B: Copy>(given: &Input, a: &[A], b: &[B]) -> Result<Vec<(A, B
     }
 }
 
-fn optimistic(given: &Input) -> Result<Value, VectorError> {
-    let reviewers = paired(given, &given.get("weights")?.wholes()?, &given.get("p_veto")?.each(Input::chance)?)?;
+fn optimistic_review_form(given: &Input) -> Result<Value, VectorError> {
+    let reviewers = zip_member_lists(given, &given.get("weights")?.wholes()?, &given.get("p_veto")?.each(Input::probability)?)?;
     let share = Ratio { num: given.get("min_veto_ratio_ppm")?.whole()?, den: 1_000_000 };
     let (rate, window) = (given.get("arrival_rate")?.amount()?, given.get("window")?.amount()?);
     let passes = optimistic_review::passes(&reviewers, share);
@@ -51,9 +51,9 @@ fn optimistic(given: &Input) -> Result<Value, VectorError> {
     }))
 }
 
-fn active(given: &Input) -> Result<Value, VectorError> {
-    let turnout = paired(given, &given.get("weights")?.wholes()?, &given.get("turnout")?.each(Input::chance)?)?;
-    let voters = paired(given, &turnout, &given.get("p_yes")?.each(Input::chance)?)?;
+fn active_vote_form(given: &Input) -> Result<Value, VectorError> {
+    let turnout = zip_member_lists(given, &given.get("weights")?.wholes()?, &given.get("turnout")?.each(Input::probability)?)?;
+    let voters = zip_member_lists(given, &turnout, &given.get("p_yes")?.each(Input::probability)?)?;
     let voters: Vec<Voter> = voters.into_iter().map(|((weight, turnout), yes)| Voter { weight, turnout, yes }).collect();
     let rates = active_vote::pass_rates(&voters, given.get("quorum_fraction")?.exact()?);
     Ok(json!({
@@ -63,11 +63,11 @@ fn active(given: &Input) -> Result<Value, VectorError> {
     }))
 }
 
-fn escalated(given: &Input) -> Result<Value, VectorError> {
+fn escalation_form(given: &Input) -> Result<Value, VectorError> {
     let (window, second) = (given.get("window")?.amount()?, given.get("second_stage")?.amount()?);
     let veto = given.get("p_veto")?;
-    let blocks = veto.chance()?;
-    let second_passes = given.optional("p_second_pass", Input::chance)?;
+    let blocks = veto.probability()?;
+    let second_passes = given.optional("p_second_pass", Input::probability)?;
     let is_converted = given.get("mode")?.word(&[("convert", true), ("resubmit", false)])?;
     let found = if is_converted {
         let passes =
@@ -86,19 +86,19 @@ fn escalated(given: &Input) -> Result<Value, VectorError> {
     }))
 }
 
-fn quorum(given: &Input) -> Result<Value, VectorError> {
-    let holders = paired(given, &given.get("weights")?.wholes()?, &given.get("turnout")?.each(Input::chance)?)?;
+fn quorum_form(given: &Input) -> Result<Value, VectorError> {
+    let holders = zip_member_lists(given, &given.get("weights")?.wholes()?, &given.get("turnout")?.each(Input::probability)?)?;
     Ok(json!({ "p_quorum": poisson_binomial::reaches(&holders, given.get("quorum")?.whole()?) }))
 }
 
-fn jury(given: &Input) -> Result<Value, VectorError> {
+fn jury_theorem_form(given: &Input) -> Result<Value, VectorError> {
     let n = given.get("n")?.count()?;
-    Ok(json!({ "p_majority_correct": binomial::at_least(n, given.get("p")?.chance()?, n / 2 + 1) }))
+    Ok(json!({ "p_majority_correct": binomial::at_least(n, given.get("p")?.probability()?, n / 2 + 1) }))
 }
 
 fn bounded_attention(given: &Input) -> Result<Value, VectorError> {
     let count = |key: &str| given.get(key)?.count();
-    let detects = given.get("detect")?.chance()?;
+    let detects = given.get("detect")?.probability()?;
     let found =
         attention::oversight(count("reviewers")?, count("capacity")?, count("open_items")?, detects, count("vetoes_needed")?);
     Ok(json!({ "p_unread": found.unread, "p_bad_passes": found.bad_passes }))
@@ -112,7 +112,7 @@ fn sortition_panel(given: &Input) -> Result<Value, VectorError> {
     Ok(json!({ "p_majority_captured": found.majority, "p_any_captured": found.any }))
 }
 
-fn told(queue: Queue) -> Value {
+fn queue_to_json(queue: Queue) -> Value {
     json!({
         "p_wait": queue.waits,
         "mean_wait": queue.wait,
@@ -122,19 +122,20 @@ fn told(queue: Queue) -> Value {
     })
 }
 
-fn stable<T>(given: &Input, found: Option<T>) -> Result<T, VectorError> {
+fn require_stable_queue<T>(given: &Input, found: Option<T>) -> Result<T, VectorError> {
     found.ok_or_else(|| {
         given.refused("a queue that is served faster than it fills", "the means are undefined at a load of 1 or more")
     })
 }
 
-fn mmc(given: &Input) -> Result<Value, VectorError> {
+fn mmc_queue(given: &Input) -> Result<Value, VectorError> {
     let (rate, service) = (given.get("arrival_rate")?.amount()?, given.get("service_rate")?.amount()?);
-    stable(given, servers::exponential(rate, service, given.get("servers")?.count()?)).map(told)
+    require_stable_queue(given, servers::exponential(rate, service, given.get("servers")?.count()?)).map(queue_to_json)
 }
 
-fn md1(given: &Input) -> Result<Value, VectorError> {
-    stable(given, servers::fixed(given.get("arrival_rate")?.amount()?, given.get("service_time")?.amount()?)).map(told)
+fn md1_queue(given: &Input) -> Result<Value, VectorError> {
+    require_stable_queue(given, servers::fixed(given.get("arrival_rate")?.amount()?, given.get("service_time")?.amount()?))
+        .map(queue_to_json)
 }
 
 fn review_window(given: &Input) -> Result<Value, VectorError> {
@@ -144,7 +145,7 @@ fn review_window(given: &Input) -> Result<Value, VectorError> {
     Ok(json!({ "mean_latency": window, "mean_in_flight": mean, "var_in_flight": mean, "p_empty": math::exp(-mean) }))
 }
 
-fn meetings(given: &Input) -> Result<Meetings, VectorError> {
+fn read_meetings(given: &Input) -> Result<Meetings, VectorError> {
     let slots = given.get("capacity_per_meeting")?;
     Ok(Meetings {
         every: given.get("period")?.amount()?,
@@ -156,7 +157,7 @@ fn meetings(given: &Input) -> Result<Meetings, VectorError> {
 }
 
 fn periodic_meeting(given: &Input) -> Result<Value, VectorError> {
-    let meetings = meetings(given)?;
+    let meetings = read_meetings(given)?;
     Ok(json!({
         "mean_latency_if_unbounded": meetings.wait_for_meeting(),
         "mean_batch": meetings.batch(),
@@ -166,8 +167,8 @@ fn periodic_meeting(given: &Input) -> Result<Value, VectorError> {
 }
 
 fn slotted_capacity(given: &Input) -> Result<Value, VectorError> {
-    let meetings = meetings(given)?;
-    let backlog = stable(given, meetings.backlog())?;
+    let meetings = read_meetings(given)?;
+    let backlog = require_stable_queue(given, meetings.backlog())?;
     Ok(json!({
         "mean_backlog_after_meeting": backlog,
         "mean_latency": meetings.latency(),

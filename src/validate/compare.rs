@@ -19,13 +19,13 @@ pub fn compare(vector: &Vector, answer: &Value, loose: &[(&str, Loose)]) -> Vec<
     let mut missed = Vec::new();
     for (key, expected) in &vector.expected {
         let loose = loose.iter().find(|(of, _)| of == key).map(|(_, how)| *how);
-        let (expected, got) = arranged(expected, answer.get(key), loose);
-        differences(key, &expected, got.as_ref(), vector, &mut missed);
+        let (expected, got) = normalise_for_comparison(expected, answer.get(key), loose);
+        collect_mismatches(key, &expected, got.as_ref(), vector, &mut missed);
     }
     missed
 }
 
-fn arranged(expected: &Value, got: Option<&Value>, loose: Option<Loose>) -> (Value, Option<Value>) {
+fn normalise_for_comparison(expected: &Value, got: Option<&Value>, loose: Option<Loose>) -> (Value, Option<Value>) {
     let sorted = |value: &Value| {
         let mut entries = value.as_array().cloned().unwrap_or_default();
         entries.sort_by_key(Value::to_string);
@@ -40,19 +40,19 @@ fn arranged(expected: &Value, got: Option<&Value>, loose: Option<Loose>) -> (Val
     }
 }
 
-fn differences(key: &str, expected: &Value, got: Option<&Value>, vector: &Vector, missed: &mut Vec<Mismatch>) {
+fn collect_mismatches(key: &str, expected: &Value, got: Option<&Value>, vector: &Vector, missed: &mut Vec<Mismatch>) {
     match (expected, got) {
         (Value::Object(parts), Some(Value::Object(_))) => {
             for (name, part) in parts {
-                differences(&format!("{key}.{name}"), part, got.and_then(|got| got.get(name)), vector, missed);
+                collect_mismatches(&format!("{key}.{name}"), part, got.and_then(|got| got.get(name)), vector, missed);
             }
         }
         (Value::Array(parts), Some(Value::Array(found))) if parts.len() == found.len() => {
             for (idx, (part, found)) in parts.iter().zip(found).enumerate() {
-                differences(&format!("{key}[{idx}]"), part, Some(found), vector, missed);
+                collect_mismatches(&format!("{key}[{idx}]"), part, Some(found), vector, missed);
             }
         }
-        (_, Some(got)) if same(expected, got, vector.tolerance) => {}
+        (_, Some(got)) if scalars_match(expected, got, vector.tolerance) => {}
         _ => missed.push(Mismatch {
             id: vector.id.clone(),
             key: key.to_owned(),
@@ -64,16 +64,16 @@ fn differences(key: &str, expected: &Value, got: Option<&Value>, vector: &Vector
 }
 
 /// Whether two single values are the same, numbers within the tolerance. Whole numbers and fractions are compared as such.
-fn same(expected: &Value, got: &Value, tolerance: Tolerance) -> bool {
+fn scalars_match(expected: &Value, got: &Value, tolerance: Tolerance) -> bool {
     if expected == got {
         return true;
     }
-    if let (Some(expected), Some(got)) = (exactly(expected), exactly(got))
+    if let (Some(expected), Some(got)) = (as_exact_number(expected), as_exact_number(got))
         && expected == got
     {
         return true;
     }
-    let (Some(expected), Some(got)) = (number(expected), number(got)) else { return false };
+    let (Some(expected), Some(got)) = (as_float(expected), as_float(got)) else { return false };
     let gap = (expected - got).abs();
     match tolerance {
         Tolerance::Exact => gap <= 0.0,
@@ -83,7 +83,7 @@ fn same(expected: &Value, got: &Value, tolerance: Tolerance) -> bool {
     }
 }
 
-fn exactly(value: &Value) -> Option<exact_numbers::Signed> {
+fn as_exact_number(value: &Value) -> Option<exact_numbers::Signed> {
     match value {
         Value::Number(number) => exact_numbers::signed(&number.to_string()),
         Value::String(text) => exact_numbers::signed(text),
@@ -91,7 +91,7 @@ fn exactly(value: &Value) -> Option<exact_numbers::Signed> {
     }
 }
 
-fn number(value: &Value) -> Option<f64> {
+fn as_float(value: &Value) -> Option<f64> {
     match value {
         Value::Number(number) => number.as_f64(),
         Value::String(text) => exact_numbers::signed(text).map(exact_numbers::Signed::value),

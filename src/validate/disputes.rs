@@ -14,13 +14,13 @@ use folkmoot_base::units::{Money, Ratio, Ticks};
 use serde_json::{Map, Value, json};
 
 pub(super) const KINDS: &[Kind] = &[
-    Kind::rule("escalation.reality_eth", reality),
-    Kind::rule("optimistic_oracle.uma", uma),
+    Kind::rule("escalation.reality_eth", reality_eth_question),
+    Kind::rule("optimistic_oracle.uma", uma_assertion),
     Kind::rule("escalation.kleros_rounds", kleros_rounds),
     Kind::rule("escalation.kleros_payout", kleros_payout),
 ];
 
-fn reality(given: &Input) -> Result<Value, VectorError> {
+fn reality_eth_question(given: &Input) -> Result<Value, VectorError> {
     let (mut people, mut answers) = (Names::default(), Names::default());
     let mut history: Vec<Answer> = Vec::new();
     for entry in given.get("history")?.list()? {
@@ -41,12 +41,12 @@ fn reality(given: &Input) -> Result<Value, VectorError> {
 }
 
 /// An assertion is a claim that is answered once: the asserter's money is for it, the disputer's against it.
-fn uma(given: &Input) -> Result<Value, VectorError> {
+fn uma_assertion(given: &Input) -> Result<Value, VectorError> {
     let whole = |key: &str| given.get(key)?.whole();
     let (bond, fee) = (given.get("bond")?.tokens()?, Ratio { num: whole("burn_percent")?, den: 100 });
     let expiration = whole("expiration")?;
     let dispute_at = given.optional("dispute_at", Input::whole)?;
-    let (now, is_true) = (whole("settle_at")?, given.get("oracle_truth")?.truth()?);
+    let (now, is_true) = (whole("settle_at")?, given.get("oracle_truth")?.boolean()?);
     // The claim with what is left of its window at a moment.
     let claim = |at: u64| {
         let (body, window, answers) = (String::new(), ticks(expiration.saturating_sub(at)), Answers::Once);

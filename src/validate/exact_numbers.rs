@@ -42,7 +42,7 @@ pub fn gain(tokens: i128) -> Value {
 /// * `text`: valid JSON.
 pub fn keep_long_numbers(text: &str) -> String {
     /// Digits that always fit.
-    const SHORT: usize = 18;
+    const MAX_SAFE_DIGITS: usize = 18;
     let is_number = |letter: char| letter.is_ascii_digit() || "+-.eE".contains(letter);
     let mut kept = String::with_capacity(text.len());
     let (mut in_string, mut rest) = (false, text);
@@ -55,7 +55,7 @@ pub fn keep_long_numbers(text: &str) -> String {
         in_string ^= first == '"';
         let (piece, after) = rest.split_at(length);
         let digits = piece.trim_start_matches('-');
-        let is_long = !in_string && digits.len() > SHORT && digits.bytes().all(|byte| byte.is_ascii_digit());
+        let is_long = !in_string && digits.len() > MAX_SAFE_DIGITS && digits.bytes().all(|byte| byte.is_ascii_digit());
         let quote = if is_long { "\"" } else { "" };
         kept.extend([quote, piece, quote]);
         rest = after;
@@ -67,15 +67,15 @@ pub fn keep_long_numbers(text: &str) -> String {
 pub fn signed(text: &str) -> Option<Signed> {
     let (negative, text) = text.strip_prefix('-').map_or((false, text), |rest| (true, rest));
     let (above, below) = match text.split_once('/') {
-        Some((num, den)) => (decimal(num)?, decimal(den)?),
-        None => (decimal(text)?, (1, 1)),
+        Some((num, den)) => (parse_decimal(num)?, parse_decimal(den)?),
+        None => (parse_decimal(text)?, (1, 1)),
     };
-    let (num, den) = lowest(above.0.checked_mul(below.1)?, above.1.checked_mul(below.0)?)?;
+    let (num, den) = lowest_terms(above.0.checked_mul(below.1)?, above.1.checked_mul(below.0)?)?;
     Some(Signed { negative: negative && num > 0, num, den })
 }
 
 /// `num / den` in lowest terms.
-fn lowest(num: u128, den: u128) -> Option<(u128, u128)> {
+fn lowest_terms(num: u128, den: u128) -> Option<(u128, u128)> {
     let (mut a, mut b) = (den, num);
     while b > 0 {
         (a, b) = (b, a % b);
@@ -84,7 +84,7 @@ fn lowest(num: u128, den: u128) -> Option<(u128, u128)> {
 }
 
 /// Digits, perhaps with a point and an exponent.
-fn decimal(text: &str) -> Option<(u128, u128)> {
+fn parse_decimal(text: &str) -> Option<(u128, u128)> {
     let (digits, exponent) = match text.split_once(['e', 'E']) {
         Some((digits, exponent)) => (digits, exponent.parse::<i32>().ok()?),
         None => (text, 0),
@@ -97,7 +97,7 @@ fn decimal(text: &str) -> Option<(u128, u128)> {
     let shift = exponent.checked_sub(i32::try_from(part.len()).ok()?)?;
     let power = 10_u128.checked_pow(shift.unsigned_abs())?;
     let digits: u128 = all.parse().ok()?;
-    if shift >= 0 { Some((digits.checked_mul(power)?, 1)) } else { lowest(digits, power) }
+    if shift >= 0 { Some((digits.checked_mul(power)?, 1)) } else { lowest_terms(digits, power) }
 }
 
 #[cfg(test)]

@@ -8,23 +8,23 @@ use folkmoot_base::theory::quadratic_funding::{self, Gifts};
 use serde_json::{Value, json};
 
 pub(super) const KINDS: &[Kind] = &[
-    Kind::theory("qf.clr", clr),
-    Kind::theory("qf.pairwise", pairwise),
-    Kind::theory("qf.gitcoin_pairwise", gitcoin),
-    Kind::theory("conviction.value", value),
-    Kind::theory("conviction.threshold", threshold),
+    Kind::theory("qf.clr", quadratic_matching),
+    Kind::theory("qf.pairwise", pairwise_matching),
+    Kind::theory("qf.gitcoin_pairwise", gitcoin_matching),
+    Kind::theory("conviction.value", conviction_value),
+    Kind::theory("conviction.threshold", conviction_threshold),
     Kind::theory("conviction.time_to_pass", time_to_pass),
     Kind::theory("conviction.half_life", half_life),
     Kind::theory("conviction.min_stake_fraction", min_stake_fraction),
 ];
 
-fn clr(given: &Input) -> Result<Value, VectorError> {
+fn quadratic_matching(given: &Input) -> Result<Value, VectorError> {
     let projects = given.get("projects")?.each(|gifts| gifts.each(Input::amount))?;
     let round = quadratic_funding::plain(&projects, given.get("matching_pool")?.real()?);
     Ok(json!({ "ideal_funding": round.ideal, "uncapped_match": round.uncapped, "k": round.scale, "match": round.paid }))
 }
 
-fn pairwise(given: &Input) -> Result<Value, VectorError> {
+fn pairwise_matching(given: &Input) -> Result<Value, VectorError> {
     let mut givers = Names::default();
     let mut projects = Vec::new();
     for project in given.get("projects")?.list()? {
@@ -37,7 +37,7 @@ fn pairwise(given: &Input) -> Result<Value, VectorError> {
     Ok(json!({ "subsidy": quadratic_funding::pairwise(&projects, given.get("M")?.amount()?) }))
 }
 
-fn gitcoin(given: &Input) -> Result<Value, VectorError> {
+fn gitcoin_matching(given: &Input) -> Result<Value, VectorError> {
     let mut givers = Names::default();
     let mut grants = Vec::new();
     for grant in given.get("grants")?.list()? {
@@ -57,21 +57,21 @@ fn gitcoin(given: &Input) -> Result<Value, VectorError> {
 }
 
 /// What is left of conviction after a block.
-fn alpha(given: &Input) -> Result<f64, VectorError> {
+fn conviction_decay(given: &Input) -> Result<f64, VectorError> {
     let alpha = given.get("alpha")?;
-    Some(alpha.chance()?)
+    Some(alpha.probability()?)
         .filter(|left| *left < 1.0)
         .ok_or_else(|| alpha.refused("a number from 0 to below 1", "at 1 conviction grows for ever"))
 }
 
-fn value(given: &Input) -> Result<Value, VectorError> {
+fn conviction_value(given: &Input) -> Result<Value, VectorError> {
     let amount = |key: &str| given.get(key)?.amount();
-    Ok(json!({ "conviction": conviction::after(alpha(given)?, amount("t")?, amount("y0")?, amount("stake")?) }))
+    Ok(json!({ "conviction": conviction::after(conviction_decay(given)?, amount("t")?, amount("y0")?, amount("stake")?) }))
 }
 
-fn threshold(given: &Input) -> Result<Value, VectorError> {
+fn conviction_threshold(given: &Input) -> Result<Value, VectorError> {
     let amount = |key: &str| given.get(key)?.amount();
-    let pool = Pool { alpha: alpha(given)?, beta: amount("beta")?, rho: amount("rho")? };
+    let pool = Pool { alpha: conviction_decay(given)?, beta: amount("beta")?, rho: amount("rho")? };
     let least = amount("min_stake_pct")? * amount("supply")?;
     // Of an empty pool everything is too much.
     let share = amount("requested")? / amount("funds")?;
@@ -80,12 +80,12 @@ fn threshold(given: &Input) -> Result<Value, VectorError> {
 
 fn time_to_pass(given: &Input) -> Result<Value, VectorError> {
     let amount = |key: &str| given.get(key)?.amount();
-    let blocks = conviction::blocks_to(alpha(given)?, amount("threshold")?, amount("y0")?, amount("stake")?);
+    let blocks = conviction::blocks_to(conviction_decay(given)?, amount("threshold")?, amount("y0")?, amount("stake")?);
     Ok(json!({ "blocks": blocks }))
 }
 
 fn half_life(given: &Input) -> Result<Value, VectorError> {
-    let blocks = conviction::half_life(alpha(given)?);
+    let blocks = conviction::half_life(conviction_decay(given)?);
     let days = blocks * given.get("block_seconds")?.amount()? / 86_400.0;
     Ok(json!({ "half_life_blocks": blocks, "half_life_days": days }))
 }

@@ -18,7 +18,8 @@ use folkmoot_base::units::{Ratio, Ticks, Weight};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
-pub(super) const KINDS: &[Kind] = &[Kind::rule("governor_oz.trace", openzeppelin), Kind::rule("governor_bravo.trace", compound)];
+pub(super) const KINDS: &[Kind] =
+    &[Kind::rule("governor_oz.trace", openzeppelin_trace), Kind::rule("governor_bravo.trace", governor_bravo_trace)];
 
 /// Something that happens to a proposal of a governor.
 #[derive(Clone, Copy)]
@@ -31,8 +32,9 @@ enum Act<'v> {
 }
 
 /// Kinds of ballot, and their places in a tally.
-const SUPPORT: &[(&str, usize)] = &[("for", 0), ("against", 1), ("abstain", 2)];
-const ACTS: &[(&str, Act<'static>)] = &[("queue", Act::Queue), ("execute", Act::Execute), ("cancel_by_proposer", Act::Cancel)];
+const BALLOT_INDICES: &[(&str, usize)] = &[("for", 0), ("against", 1), ("abstain", 2)];
+const ACTION_NAMES: &[(&str, Act<'static>)] =
+    &[("queue", Act::Queue), ("execute", Act::Execute), ("cancel_by_proposer", Act::Cancel)];
 
 /// As contracts call it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -48,7 +50,7 @@ enum State {
 }
 
 /// The electorate in which a vote is counted: no rank of its five amounts is higher.
-const RANKS: u64 = 5;
+const MAX_RANK: u64 = 5;
 
 /// What a proposal needs, in tokens.
 struct Thresholds {
@@ -99,18 +101,18 @@ impl<'v> Proposal<'v> {
     }
 
     /// Returns the rule and the facts to put to it, with the tally and the thresholds replaced by their ranks.
-    fn question(&self, now: u64) -> (Vote, Facts<'static>) {
+    fn rule_and_facts(&self, now: u64) -> (Vote, Facts<'static>) {
         let ([yes, no, abstain], Thresholds { quorum, rule, super_quorum }) = (self.tally, &self.thresholds);
         let [yes, no, not_against, quorum, enough] =
             weight_scaling::ranks([yes, no, yes + abstain, *quorum, super_quorum.unwrap_or(0)]);
-        let early = super_quorum.map_or(Early::Never, |_| Early::Super(Ratio { num: enough.0, den: RANKS }));
+        let early = super_quorum.map_or(Early::Never, |_| Early::Super(Ratio { num: enough.0, den: MAX_RANK }));
         let vote = Vote { early, late: self.late, ..Vote::plain(Some(self.period), rule(quorum), Majority::Half) };
         let count = Count {
             yes: external_votes::side(yes),
             no: external_votes::side(no),
             abstain: external_votes::side(Weight(not_against.0 - yes.0)),
         };
-        let everybody = Side { seats: u32::MAX, weight: Weight(RANKS) };
+        let everybody = Side { seats: u32::MAX, weight: Weight(MAX_RANK) };
         let elapsed = ticks(now.saturating_sub(self.snapshot.saturating_add(1)));
         (vote, Facts { elapsed, count, memory: self.memory, tabled: false, ..Facts::all_spoken(everybody) })
     }
@@ -125,7 +127,7 @@ impl<'v> Proposal<'v> {
         if now <= self.snapshot {
             return State::Pending;
         }
-        let (vote, facts) = self.question(now);
+        let (vote, facts) = self.rule_and_facts(now);
         match (vote.verdict(&facts), self.queued) {
             (Verdict::Open, _) => State::Active,
             (Verdict::Block | Verdict::Lapse, _) => State::Defeated,
@@ -139,14 +141,14 @@ impl<'v> Proposal<'v> {
     }
 
     /// Whether the contract takes it; what it refuses changes nothing.
-    fn act(&mut self, now: u64, act: &Act<'v>) -> bool {
+    fn apply_action(&mut self, now: u64, act: &Act<'v>) -> bool {
         let state = self.state(now);
         match *act {
             Act::Vote(voter, tokens, support) => {
                 let taken = state == State::Active && self.voters.insert(voter);
                 if taken {
                     self.tally[support] += tokens;
-                    let (vote, facts) = self.question(now);
+                    let (vote, facts) = self.rule_and_facts(now);
                     self.memory = vote.remember(&facts).unwrap_or(self.memory);
                 }
                 taken
@@ -159,7 +161,7 @@ impl<'v> Proposal<'v> {
             Act::Execute => {
                 let waited = |timelock: &Timelock| {
                     let elapsed = ticks(now - self.queued.unwrap_or(now));
-                    state == State::Queued && timelock.verdict(&Facts { elapsed, ..self.question(now).1 }) == Verdict::Pass
+                    state == State::Queued && timelock.verdict(&Facts { elapsed, ..self.rule_and_facts(now).1 }) == Verdict::Pass
                 };
                 let taken = self.timelock.as_ref().map_or(state == State::Succeeded, waited);
                 self.executed |= taken;
@@ -174,17 +176,17 @@ impl<'v> Proposal<'v> {
     }
 
     /// Leads it through everything that happens to it.
-    fn lead(&mut self, given: &Input<'v>, accounts: &Accounts<'v>) -> Result<Value, VectorError> {
+    fn replay_events(&mut self, given: &Input<'v>, accounts: &Accounts<'v>) -> Result<Value, VectorError> {
         let acts = Trace::read(given, |event| match event.find("op") {
-            Some(op) => op.word(ACTS),
+            Some(op) => op.word(ACTION_NAMES),
             None => {
                 let (voter, tokens) = accounts.find(&event.get("voter")?)?;
-                Ok(Act::Vote(voter, tokens, event.get("support")?.word(SUPPORT)?))
+                Ok(Act::Vote(voter, tokens, event.get("support")?.word(BALLOT_INDICES)?))
             }
         })?;
-        let left = acts.lead(self, Proposal::act, |proposal, now| json!(format!("{:?}", proposal.state(now))));
+        let left = acts.replay(self, Proposal::apply_action, |proposal, now| json!(format!("{:?}", proposal.state(now))));
         let [yes, no, abstain] = self.tally.map(long);
-        let length = self.question(0).0.wakes_after(self.memory).map_or(0, |length| length.0.into());
+        let length = self.rule_and_facts(0).0.wakes_after(self.memory).map_or(0, |length| length.0.into());
         Ok(json!({
             "states": left.seen,
             "tally": { "for_": yes, "against": no, "abstain": abstain },
@@ -197,7 +199,7 @@ impl<'v> Proposal<'v> {
 /// OpenZeppelin's own denominator of a quorum.
 const PERCENT: u64 = 100;
 
-fn openzeppelin(given: &Input) -> Result<Value, VectorError> {
+fn openzeppelin_trace(given: &Input) -> Result<Value, VectorError> {
     let (params, accounts) = (given.get("params")?, Accounts::read(given)?);
     let tokens = |key: &str| params.optional(key, Input::tokens);
     let (fixed, super_quorum) = (tokens("quorum_abs")?, tokens("super_quorum_abs")?);
@@ -216,18 +218,18 @@ fn openzeppelin(given: &Input) -> Result<Value, VectorError> {
             part_of(supply, share.num.into(), share.den.into())
         }
     };
-    let rule = |votes: Weight| Quorum::ForAndAbstain(Ratio { num: votes.0, den: RANKS });
+    let rule = |votes: Weight| Quorum::ForAndAbstain(Ratio { num: votes.0, den: MAX_RANK });
     let late =
         params.optional("late_quorum_extension", Input::whole)?.map_or(Late::Never, |time| Late::QuorumExtends(ticks(time)));
-    Proposal::new(given, Thresholds { quorum, rule, super_quorum }, late)?.lead(given, &accounts)
+    Proposal::new(given, Thresholds { quorum, rule, super_quorum }, late)?.replay_events(given, &accounts)
 }
 
-fn compound(given: &Input) -> Result<Value, VectorError> {
+fn governor_bravo_trace(given: &Input) -> Result<Value, VectorError> {
     let (params, accounts) = (given.get("params")?, Accounts::read(given)?);
     let thresholds = Thresholds { quorum: params.get("quorum_votes")?.tokens()?, rule: Quorum::ForWeight, super_quorum: None };
     params.get("timelock_delay")?;
     params.get("grace_period")?;
-    let mut found = Proposal::new(given, thresholds, Late::Never)?.lead(given, &accounts)?;
+    let mut found = Proposal::new(given, thresholds, Late::Never)?.replay_events(given, &accounts)?;
     // It has no deadline that moves.
     found.as_object_mut().map(|found| found.remove("deadline"));
     Ok(found)

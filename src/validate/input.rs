@@ -2,7 +2,7 @@
 
 use super::VectorError;
 use super::exact_numbers::{self, Signed};
-use super::read::{malformed, told};
+use super::read::{describe_value, malformed};
 use folkmoot_base::units::Ratio;
 use serde_json::Value;
 use std::cell::RefCell;
@@ -17,13 +17,13 @@ pub struct Input<'v> {
 }
 
 /// Largest whole number: rules add several of them in 64 bits.
-const MOST_WHOLE: u64 = 1 << 60;
+const MAX_INTEGER: u64 = 1 << 60;
 
 /// Largest number of the smallest units of a token: rules add a million of them, or take millionths of one, in 128 bits.
-const MOST_TOKENS: u128 = 10_u128.pow(32);
+const MAX_TOKEN_UNITS: u128 = 10_u128.pow(32);
 
-const SHAPES: &str = "`shapes` in the published file lists the keys and types of every kind";
-const LARGER: &str = "larger numbers are not supported: divide all values by a common power of ten";
+const SHAPES_HINT: &str = "`shapes` in the published file lists the keys and types of every kind";
+const TOO_LARGE_HINT: &str = "larger numbers are not supported: divide all values by a common power of ten";
 
 /// Names as numbers, in order of first mention.
 #[derive(Default)]
@@ -48,14 +48,14 @@ impl<'v> Input<'v> {
     ///
     /// # Errors
     /// Those of the answer, and an input that it never asked for: a rule that ignores what it is given answers another question.
-    pub fn all_of(place: &str, inputs: &'v Value, answer: Answer) -> Result<Value, VectorError> {
+    pub fn read_fully(place: &str, inputs: &'v Value, answer: Answer) -> Result<Value, VectorError> {
         let asked = RefCell::new(BTreeSet::new());
         let answered = answer(&Input { place: place.to_owned(), value: inputs, asked: &asked })?;
-        match first_unasked(place, inputs, &asked.borrow()) {
+        match first_unread_key(place, inputs, &asked.borrow()) {
             None => Ok(answered),
             Some((place, value)) => {
                 let hint = "the rule does not use this input; correct the name or remove it";
-                Err(malformed(&place, &told(Some(value)), "no such input", hint))
+                Err(malformed(&place, &describe_value(Some(value)), "no such input", hint))
             }
         }
     }
@@ -72,11 +72,11 @@ impl<'v> Input<'v> {
 
     /// An error at this place.
     pub fn refused(&self, expected: &str, hint: &str) -> VectorError {
-        malformed(&self.place, &told(Some(self.value)), expected, hint)
+        malformed(&self.place, &describe_value(Some(self.value)), expected, hint)
     }
 
-    fn wrong(&self, expected: &str) -> VectorError {
-        self.refused(expected, SHAPES)
+    fn type_error(&self, expected: &str) -> VectorError {
+        self.refused(expected, SHAPES_HINT)
     }
 
     /// The value of a key; absent and `null` are the same.
@@ -89,7 +89,7 @@ impl<'v> Input<'v> {
 
     /// The value of a key that must be there.
     pub fn get(&self, key: &str) -> Result<Input<'v>, VectorError> {
-        self.find(key).ok_or_else(|| malformed(&format!("{}.{key}", self.place), "nothing", "a value", SHAPES))
+        self.find(key).ok_or_else(|| malformed(&format!("{}.{key}", self.place), "nothing", "a value", SHAPES_HINT))
     }
 
     /// What a key says that may be left out.
@@ -103,7 +103,7 @@ impl<'v> Input<'v> {
 
     /// The entries of a list.
     pub fn list(&self) -> Result<Vec<Input<'v>>, VectorError> {
-        let entries = self.value.as_array().ok_or_else(|| self.wrong("a list"))?;
+        let entries = self.value.as_array().ok_or_else(|| self.type_error("a list"))?;
         let entry = |(idx, value)| {
             let place = format!("{}[{idx}]", self.place);
             self.asked.borrow_mut().insert(place.clone());
@@ -119,7 +119,7 @@ impl<'v> Input<'v> {
 
     /// The entries of an object with free keys, in order of key.
     pub fn entries(&self) -> Result<Vec<(&'v str, Input<'v>)>, VectorError> {
-        let entries = self.value.as_object().ok_or_else(|| self.wrong("an object"))?;
+        let entries = self.value.as_object().ok_or_else(|| self.type_error("an object"))?;
         Ok(entries.keys().filter_map(|key| Some((key.as_str(), self.find(key)?))).collect())
     }
 
@@ -130,15 +130,15 @@ impl<'v> Input<'v> {
 
     /// A whole number from 0.
     pub fn whole(&self) -> Result<u64, VectorError> {
-        let whole = u64::try_from(self.tokens()?).ok().filter(|whole| *whole <= MOST_WHOLE);
-        whole.ok_or_else(|| self.refused("a whole number up to 2^60", LARGER))
+        let whole = u64::try_from(self.tokens()?).ok().filter(|whole| *whole <= MAX_INTEGER);
+        whole.ok_or_else(|| self.refused("a whole number up to 2^60", TOO_LARGE_HINT))
     }
 
     /// A whole number from 0 of the smallest units of a token, of which some have eighteen decimals.
     pub fn tokens(&self) -> Result<u128, VectorError> {
         let whole = self.signed().ok().filter(|number| number.den == 1 && !number.negative);
-        let whole = whole.ok_or_else(|| self.wrong("a whole number of at least 0"))?.num;
-        if whole <= MOST_TOKENS { Ok(whole) } else { Err(self.refused("a whole number up to 10^32", LARGER)) }
+        let whole = whole.ok_or_else(|| self.type_error("a whole number of at least 0"))?.num;
+        if whole <= MAX_TOKEN_UNITS { Ok(whole) } else { Err(self.refused("a whole number up to 10^32", TOO_LARGE_HINT)) }
     }
 
     /// Reads the token amounts under these keys.
@@ -157,7 +157,7 @@ impl<'v> Input<'v> {
     }
 
     /// The same where each of them meets every other.
-    pub fn few(&self) -> Result<usize, VectorError> {
+    pub fn small_count(&self) -> Result<usize, VectorError> {
         let few = Some(self.count()? as usize).filter(|count| *count <= 10_000);
         few.ok_or_else(|| self.refused("a whole number up to 10000", "the computation visits every pair"))
     }
@@ -165,18 +165,18 @@ impl<'v> Input<'v> {
     /// A number.
     pub fn real(&self) -> Result<f64, VectorError> {
         let fraction = || exact_numbers::signed(self.value.as_str()?).map(Signed::value);
-        self.value.as_f64().or_else(fraction).ok_or_else(|| self.wrong("a number"))
+        self.value.as_f64().or_else(fraction).ok_or_else(|| self.type_error("a number"))
     }
 
     /// A probability.
-    pub fn chance(&self) -> Result<f64, VectorError> {
-        Some(self.real()?).filter(|chance| (0.0..=1.0).contains(chance)).ok_or_else(|| self.wrong("a number from 0 to 1"))
+    pub fn probability(&self) -> Result<f64, VectorError> {
+        Some(self.real()?).filter(|chance| (0.0..=1.0).contains(chance)).ok_or_else(|| self.type_error("a number from 0 to 1"))
     }
 
     /// A number from 0, decimal or fraction, as it is written.
     pub fn exact(&self) -> Result<Ratio, VectorError> {
         let signed =
-            Some(self.signed()?).filter(|signed| !signed.negative).ok_or_else(|| self.wrong("a number of at least 0"))?;
+            Some(self.signed()?).filter(|signed| !signed.negative).ok_or_else(|| self.type_error("a number of at least 0"))?;
         signed.ratio().ok_or_else(|| self.refused("a number that fits in 64 bits", "larger numbers are not supported"))
     }
 
@@ -187,17 +187,17 @@ impl<'v> Input<'v> {
             Value::String(text) => Some(text.clone()),
             _ => None,
         };
-        text.and_then(|text| exact_numbers::signed(&text)).ok_or_else(|| self.wrong("a number or a fraction such as 3/11"))
+        text.and_then(|text| exact_numbers::signed(&text)).ok_or_else(|| self.type_error("a number or a fraction such as 3/11"))
     }
 
     /// True or false.
-    pub fn truth(&self) -> Result<bool, VectorError> {
-        self.value.as_bool().ok_or_else(|| self.wrong("true or false"))
+    pub fn boolean(&self) -> Result<bool, VectorError> {
+        self.value.as_bool().ok_or_else(|| self.type_error("true or false"))
     }
 
     /// Text.
     pub fn text(&self) -> Result<&'v str, VectorError> {
-        self.value.as_str().ok_or_else(|| self.wrong("text"))
+        self.value.as_str().ok_or_else(|| self.type_error("text"))
     }
 
     /// One of some words.
@@ -205,7 +205,7 @@ impl<'v> Input<'v> {
         let found = words.iter().find(|(word, _)| Some(*word) == self.value.as_str());
         found.map(|(_, meaning)| *meaning).ok_or_else(|| {
             let known: Vec<String> = words.iter().map(|(word, _)| format!("`{word}`")).collect();
-            self.wrong(&format!("one of {}", known.join(", ")))
+            self.type_error(&format!("one of {}", known.join(", ")))
         })
     }
 
@@ -213,32 +213,34 @@ impl<'v> Input<'v> {
     pub fn wholes(&self) -> Result<Vec<u64>, VectorError> {
         let wholes = self.each(Input::whole)?;
         let sum = wholes.iter().copied().fold(0, u64::saturating_add);
-        if sum <= MOST_WHOLE { Ok(wholes) } else { Err(self.refused("whole numbers that add up to at most 2^60", LARGER)) }
+        if sum <= MAX_INTEGER {
+            Ok(wholes)
+        } else {
+            Err(self.refused("whole numbers that add up to at most 2^60", TOO_LARGE_HINT))
+        }
     }
 
     /// A list of weights, which games add up in 128 bits.
     pub fn votes(&self) -> Result<Vec<u64>, VectorError> {
         self.each(|given| {
             let weight = u64::try_from(given.tokens()?);
-            weight.map_err(|_| given.refused("a whole number below 2^64", LARGER))
+            weight.map_err(|_| given.refused("a whole number below 2^64", TOO_LARGE_HINT))
         })
     }
 
     /// A number from 0.
     pub fn amount(&self) -> Result<f64, VectorError> {
-        Some(self.real()?).filter(|amount| *amount >= 0.0).ok_or_else(|| self.wrong("a number of at least 0"))
+        Some(self.real()?).filter(|amount| *amount >= 0.0).ok_or_else(|| self.type_error("a number of at least 0"))
     }
 }
 
-fn first_unasked<'v>(place: &str, value: &'v Value, asked: &BTreeSet<String>) -> Option<(String, &'v Value)> {
+fn first_unread_key<'v>(place: &str, value: &'v Value, asked: &BTreeSet<String>) -> Option<(String, &'v Value)> {
     let children: Vec<(String, &Value)> = match value {
         Value::Object(object) => object.iter().map(|(key, value)| (format!("{place}.{key}"), value)).collect(),
         Value::Array(list) => list.iter().enumerate().map(|(idx, value)| (format!("{place}[{idx}]"), value)).collect(),
         _ => return None,
     };
-    children.into_iter().find_map(
-        |(place, value)| {
-            if asked.contains(&place) { first_unasked(&place, value, asked) } else { Some((place, value)) }
-        },
-    )
+    children.into_iter().find_map(|(place, value)| {
+        if asked.contains(&place) { first_unread_key(&place, value, asked) } else { Some((place, value)) }
+    })
 }

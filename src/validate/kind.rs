@@ -48,12 +48,12 @@ impl Kind {
     }
 
     /// The same with a run.
-    pub const fn lived(self, run: Run) -> Kind {
+    pub const fn simulated_by(self, run: Run) -> Kind {
         Kind { run: Some(run), ..self }
     }
 
     /// The same with lists that are compared otherwise.
-    pub const fn loosely(self, loose: &'static [(&'static str, Loose)]) -> Kind {
+    pub const fn compared_loosely(self, loose: &'static [(&'static str, Loose)]) -> Kind {
         Kind { loose, ..self }
     }
 }

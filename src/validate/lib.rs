@@ -131,11 +131,11 @@ pub fn validate(vectors: &[Vector], plan: Option<Plan>) -> Result<Vec<Coverage>,
     let kind =
         |(idx, vector): (usize, &Vector)| registry::find(&vector.kind).ok_or_else(|| unknown_kind(&place(idx), &vector.kind));
     let kinds = vectors.iter().enumerate().map(kind).collect::<Result<Vec<&Kind>, VectorError>>()?;
-    let ask = |idx: usize| ask(kinds[idx], &vectors[idx], &format!("{}.inputs", place(idx)), plan);
+    let ask = |idx: usize| run_vector(kinds[idx], &vectors[idx], &format!("{}.inputs", place(idx)), plan);
     let asked: Vec<Result<Trial, VectorError>> = (0..vectors.len()).into_par_iter().map(ask).collect();
     let mut by_kind: BTreeMap<&str, Coverage> = BTreeMap::new();
     for (kind, asked) in kinds.into_iter().zip(asked) {
-        by_kind.entry(kind.name).or_insert_with(|| Coverage::none(kind)).count(asked);
+        by_kind.entry(kind.name).or_insert_with(|| Coverage::empty(kind)).record_trial(asked);
     }
     Ok(by_kind.into_values().collect())
 }
@@ -148,22 +148,22 @@ enum Trial {
     Answered { missed: Vec<Mismatch>, observed: Option<Vec<Observation>> },
 }
 
-fn ask(kind: &Kind, vector: &Vector, place: &str, plan: Option<Plan>) -> Result<Trial, VectorError> {
+fn run_vector(kind: &Kind, vector: &Vector, place: &str, plan: Option<Plan>) -> Result<Trial, VectorError> {
     let Some(answer) = kind.answer else { return Ok(Trial::NotCovered) };
-    let answer = Input::all_of(place, &vector.inputs, answer)?;
+    let answer = Input::read_fully(place, &vector.inputs, answer)?;
     let mut missed = compare::compare(vector, &answer, kind.loose);
     let observed = match kind.run.zip(plan) {
-        Some((run, plan)) => Input::some_of(place, &vector.inputs, |given| run(given, &answer, plan))?,
+        Some((run, plan)) => Input::read_partially(place, &vector.inputs, |given| run(given, &answer, plan))?,
         None => None,
     };
     let astray = observed.iter().flatten().filter(|observed| !observed.agrees());
-    missed.extend(astray.map(|observed| strayed(vector, observed)));
+    missed.extend(astray.map(|observed| simulation_mismatch(vector, observed)));
     Ok(Trial::Answered { missed, observed })
 }
 
 impl Coverage {
     /// Before any vector of the kind was asked.
-    fn none(kind: &Kind) -> Coverage {
+    fn empty(kind: &Kind) -> Coverage {
         Coverage {
             kind: kind.name.to_owned(),
             answered: kind.answered,
@@ -177,7 +177,7 @@ impl Coverage {
         }
     }
 
-    fn count(&mut self, asked: Result<Trial, VectorError>) {
+    fn record_trial(&mut self, asked: Result<Trial, VectorError>) {
         match asked {
             Ok(Trial::NotCovered) => self.n_not_covered += 1,
             Ok(Trial::Answered { missed, observed }) => {
@@ -196,7 +196,7 @@ impl Coverage {
 }
 
 /// A run that does not agree with the closed form.
-fn strayed(vector: &Vector, observed: &Observation) -> Mismatch {
+fn simulation_mismatch(vector: &Vector, observed: &Observation) -> Mismatch {
     Mismatch {
         id: vector.id.clone(),
         key: format!("{} of a run, n = {}", observed.key, observed.n),

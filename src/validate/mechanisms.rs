@@ -20,18 +20,19 @@ use std::collections::{BTreeMap, BTreeSet};
 
 pub(super) const KINDS: &[Kind] = &[
     Kind::rule("delegated_vote.cosmos", cosmos_tally),
-    Kind::rule("delegation.resolve", resolve),
-    Kind::rule("continuous_approval.chief", chief),
+    Kind::rule("delegation.resolve", resolve_delegations),
+    Kind::rule("continuous_approval.chief", ds_chief_trace),
     Kind::rule("exit.pro_rata", pro_rata),
     Kind::rule("exit.pro_rata_sequence", pro_rata_sequence),
-    Kind::rule("exit.uncommitted", uncommitted),
+    Kind::rule("exit.uncommitted", uncommitted_exit_share),
     Kind::rule("voting.quadratic_cost", quadratic_cost),
 ];
 
 /// Ballots of Cosmos, and their places in its tally.
-const CHOICES: &[(&str, usize)] = &[("yes", 0), ("abstain", 1), ("no", NO), ("veto", 3), ("spam", SPAM)];
-const NO: usize = 2;
-const SPAM: usize = 4;
+const COSMOS_BALLOT_INDICES: &[(&str, usize)] =
+    &[("yes", 0), ("abstain", 1), ("no", NO_INDEX), ("veto", 3), ("spam", SPAM_INDEX)];
+const NO_INDEX: usize = 2;
+const SPAM_INDEX: usize = 4;
 
 /// Stake, how its owner votes, and the place of the delegate that votes for silent owners.
 struct Stake {
@@ -41,10 +42,12 @@ struct Stake {
 }
 
 /// Stakes of delegates, then those that they are trusted with.
-fn stakes(given: &Input) -> Result<Vec<Stake>, VectorError> {
+fn read_stakes(given: &Input) -> Result<Vec<Stake>, VectorError> {
     let votes = given.get("votes")?.entries()?;
-    let votes =
-        votes.into_iter().map(|(name, vote)| Ok((name, vote.word(CHOICES)?))).collect::<Result<BTreeMap<_, _>, VectorError>>()?;
+    let votes = votes
+        .into_iter()
+        .map(|(name, vote)| Ok((name, vote.word(COSMOS_BALLOT_INDICES)?)))
+        .collect::<Result<BTreeMap<_, _>, VectorError>>()?;
     let delegates = given.get("delegates")?.entries()?;
     let own = |(name, own): &(&str, Input)| Ok(Stake { amount: own.tokens()?, vote: votes.get(name).copied(), delegate: None });
     let mut stakes = delegates.iter().map(own).collect::<Result<Vec<Stake>, VectorError>>()?;
@@ -66,17 +69,17 @@ fn stakes(given: &Input) -> Result<Vec<Stake>, VectorError> {
 fn cosmos_tally(given: &Input) -> Result<Value, VectorError> {
     let params = given.get("params")?;
     let share = |key: &str| params.get(key)?.exact();
-    let burns = |key: &str| params.get(key)?.truth();
+    let burns = |key: &str| params.get(key)?.boolean();
     let (standard, vetoed) = ((share("quorum")?, share("threshold")?), share("veto")?);
     let (expedited, rejected) = ((share("expedited_quorum")?, share("expedited_threshold")?), share("optimistic_rejected")?);
     let (burns_without_quorum, burns_by_veto) = (burns("burn_on_no_quorum")?, burns("burn_on_veto")?);
     let asked = given.get("type")?.word(&[("standard", Some(standard)), ("expedited", Some(expedited)), ("optimistic", None)])?;
-    let stakes = stakes(given)?;
+    let stakes = read_stakes(given)?;
     let mut tally = [0; 5];
     for (place, stake) in stakes.iter().enumerate() {
         let voter = follow(place, Some(1), |at| stakes[at].delegate, |at| stakes[at].vote.is_some());
         let vote = voter.and_then(|(voter, _)| stakes[voter].vote);
-        if let Some(vote) = vote.filter(|vote| asked.is_some() || [NO, SPAM].contains(vote)) {
+        if let Some(vote) = vote.filter(|vote| asked.is_some() || [NO_INDEX, SPAM_INDEX].contains(vote)) {
             tally[vote] += stake.amount;
         }
     }
@@ -104,14 +107,14 @@ fn cosmos_tally(given: &Input) -> Result<Value, VectorError> {
     Ok(json!({
         "passes": passes,
         "burn_deposit": burns,
-        "tally": CHOICES.iter().map(|(name, place)| ((*name).to_owned(), long(tally[*place]))).collect::<Map<String, Value>>(),
+        "tally": COSMOS_BALLOT_INDICES.iter().map(|(name, place)| ((*name).to_owned(), long(tally[*place]))).collect::<Map<String, Value>>(),
         "power_voting": long(voting),
         "power_total": long(total),
     }))
 }
 
-fn resolve(given: &Input) -> Result<Value, VectorError> {
-    let n = given.get("n")?.few()?;
+fn resolve_delegations(given: &Input) -> Result<Value, VectorError> {
+    let n = given.get("n")?.small_count()?;
     let mut delegates = vec![None; n];
     for (from, to) in given.get("delegate")?.entries()? {
         let target = to.count()? as usize;
@@ -130,12 +133,12 @@ fn resolve(given: &Input) -> Result<Value, VectorError> {
     }
     let told: Map<String, Value> =
         weights.iter().enumerate().map(|(member, weight)| (member.to_string(), json!(weight))).collect();
-    Ok(json!({ "weights": told, "lost_to_cycles": lost, "max_weight": weights.iter().max().copied().unwrap_or(0) }))
+    Ok(json!({ "weights": describe_value, "lost_to_cycles": lost, "max_weight": weights.iter().max().copied().unwrap_or(0) }))
 }
 
 /// What is done to the chief.
 #[derive(Clone, Copy)]
-enum Op {
+enum ChiefOperation {
     Lock,
     Free,
     Vote,
@@ -158,8 +161,13 @@ fn approval(holders: &BTreeMap<&str, Holder>, candidate: &str) -> u128 {
 ///
 /// # Source
 /// dapphub/ds-chief @4a833cda, `src/chief.sol`. Departs from it in that a slate may name its candidates in any order.
-fn chief(given: &Input) -> Result<Value, VectorError> {
-    let ops = [("lock", Op::Lock), ("free", Op::Free), ("vote", Op::Vote), ("lift", Op::Lift)];
+fn ds_chief_trace(given: &Input) -> Result<Value, VectorError> {
+    let ops = [
+        ("lock", ChiefOperation::Lock),
+        ("free", ChiefOperation::Free),
+        ("vote", ChiefOperation::Vote),
+        ("lift", ChiefOperation::Lift),
+    ];
     let most = given.get("max_yays")?.count()? as usize;
     let (mut holders, mut candidates) = (BTreeMap::<&str, Holder>::new(), BTreeSet::new());
     let (mut hat, mut hats, mut refused) = (None, Vec::new(), Vec::new());
@@ -167,18 +175,18 @@ fn chief(given: &Input) -> Result<Value, VectorError> {
         let who = || event.get("who")?.text();
         let amount = || event.get("amount")?.tokens();
         let taken = match event.get("op")?.word(&ops)? {
-            Op::Lock => {
+            ChiefOperation::Lock => {
                 let holder = holders.entry(who()?).or_default();
                 holder.locked += amount()?;
                 true
             }
-            Op::Free => {
+            ChiefOperation::Free => {
                 let holder = holders.entry(who()?).or_default();
                 let left = holder.locked.checked_sub(amount()?);
                 holder.locked = left.unwrap_or(holder.locked);
                 left.is_some()
             }
-            Op::Vote => {
+            ChiefOperation::Vote => {
                 let named = event.get("slate")?.each(Input::text)?;
                 let slate: BTreeSet<&str> = named.iter().copied().collect();
                 candidates.extend(&slate);
@@ -188,7 +196,7 @@ fn chief(given: &Input) -> Result<Value, VectorError> {
                 }
                 taken
             }
-            Op::Lift => {
+            ChiefOperation::Lift => {
                 let candidate = event.get("candidate")?.text()?;
                 candidates.insert(candidate);
                 let taken = lifts(approval(&holders, candidate), hat.map_or(0, |hat| approval(&holders, hat)));
@@ -237,7 +245,7 @@ fn pro_rata_sequence(given: &Input) -> Result<Value, VectorError> {
 }
 
 /// What a leaver is due of what is not committed, without rounding: its own contribution as far as it is free, or a share of all that is.
-fn uncommitted(given: &Input) -> Result<Value, VectorError> {
+fn uncommitted_exit_share(given: &Input) -> Result<Value, VectorError> {
     let (total, committed) = (given.get("total")?.whole()?, given.get("committed")?.whole()?);
     let free = total.saturating_sub(committed);
     let own = given.optional("own_uncommitted", Input::whole)?;
@@ -256,12 +264,12 @@ fn uncommitted(given: &Input) -> Result<Value, VectorError> {
 /// What so many votes take from so many accounts, as evenly as whole votes can be: the least holding that is worth them by square root.
 fn quadratic_cost(given: &Input) -> Result<Value, VectorError> {
     // Beyond so many the square does not fit.
-    const MOST: u64 = 4_000_000;
+    const MAX_VOTES: u64 = 4_000_000;
     let votes = given.get("votes")?;
     let accounts = given.optional("sybils", Input::whole)?.unwrap_or(1);
     let price = |votes: u64| {
         let enough = |held: u64| Curve::SquareRoot.of(Weight(held * Weight::ONE.0)).0 >= votes * Weight::ONE.0;
-        (votes <= MOST).then(|| least(votes * votes, enough))
+        (votes <= MAX_VOTES).then(|| least(votes * votes, enough))
     };
     let cost = |votes: u64| {
         let (each, more) = (votes.checked_div(accounts)?, votes.checked_rem(accounts)?);

@@ -11,64 +11,64 @@ pub(super) const KINDS: &[Kind] = &[
     Kind::rule("power.weighted_game", weighted_game),
     Kind::rule("power.mwc_indices", mwc_indices),
     Kind::rule("power.grouped_game", grouped_game),
-    Kind::rule("power.double_majority", double_majority).loosely(&[("banzhaf_normalised_first", Loose::Beginning)]),
-    Kind::rule("power.penrose", penrose),
-    Kind::rule("inequality.metrics", inequality),
+    Kind::rule("power.double_majority", double_majority).compared_loosely(&[("banzhaf_normalised_first", Loose::Beginning)]),
+    Kind::rule("power.penrose", penrose_law),
+    Kind::rule("inequality.metrics", inequality_measures),
     Kind::rule("jury.optimal_weights", optimal_weights),
 ];
 
 const TOO_LARGE: &str = "fewer players, or more with equal weights: exact indices of this game would take too long";
 
-fn values(estimates: &[Estimate]) -> Vec<f64> {
+fn estimate_values(estimates: &[Estimate]) -> Vec<f64> {
     estimates.iter().map(|estimate| estimate.value).collect()
 }
 
 fn values_if_any(estimates: &Option<Vec<Estimate>>) -> Option<Vec<f64>> {
-    estimates.as_deref().map(values)
+    estimates.as_deref().map(estimate_values)
 }
 
 /// A count, as a number where JSON has one.
-fn count(n: &BigUint) -> Value {
+fn count_to_json(n: &BigUint) -> Value {
     u64::try_from(n).map_or_else(|_| json!(n.to_string()), |n| json!(n))
 }
 
-fn texts(fractions: &[Fraction]) -> Vec<String> {
+fn fraction_strings(fractions: &[Fraction]) -> Vec<String> {
     fractions.iter().map(Fraction::to_string).collect()
 }
 
-fn game(given: &Input) -> Result<Game, VectorError> {
+fn read_game(given: &Input) -> Result<Game, VectorError> {
     let (weights, quota) = (given.get("weights")?.votes()?, given.get("quota")?);
     Game::weighted(&weights, quota.tokens()?)
         .map_err(|error| quota.refused("a quota that some coalition meets and the empty coalition does not", &error.to_string()))
 }
 
 fn weighted_game(given: &Input) -> Result<Value, VectorError> {
-    let game = game(given)?;
+    let game = read_game(given)?;
     let too_large = || given.refused(TOO_LARGE, "`folkmoot power` samples such games");
     let banzhaf = Banzhaf::exact(&game).ok_or_else(too_large)?;
     let shapley = Shapley::exact(&game).ok_or_else(too_large)?;
     let counts = banzhaf.counts.as_ref().ok_or_else(too_large)?;
     Ok(json!({
-        "winning_coalitions": count(&counts.winning),
-        "banzhaf_swings": counts.swings.iter().map(count).collect::<Vec<_>>(),
+        "winning_coalitions": count_to_json(&counts.winning),
+        "banzhaf_swings": counts.swings.iter().map(count_to_json).collect::<Vec<_>>(),
         "banzhaf_normalised": values_if_any(&banzhaf.normalised),
-        "banzhaf_absolute": values(&banzhaf.absolute),
+        "banzhaf_absolute": estimate_values(&banzhaf.absolute),
         "coleman_act": banzhaf.act.value,
         "coleman_prevent": values_if_any(&banzhaf.prevent),
         "coleman_initiate": values_if_any(&banzhaf.initiate),
-        "shapley_shubik": values(&shapley.index),
-        "shapley_shubik_exact": shapley.exact.as_deref().map(texts),
+        "shapley_shubik": estimate_values(&shapley.index),
+        "shapley_shubik_exact": shapley.exact.as_deref().map(fraction_strings),
     }))
 }
 
 fn mwc_indices(given: &Input) -> Result<Value, VectorError> {
-    let minimal = Listed::of_game(&game(given)?).and_then(|listed| listed.minimal());
+    let minimal = Listed::of_game(&read_game(given)?).and_then(|listed| listed.minimal());
     let minimal = minimal.ok_or_else(|| given.refused("at most 20 players", "minimal coalitions are listed one by one"))?;
     Ok(json!({
         "minimal_winning": minimal.n_minimal,
-        "deegan_packel": texts(&minimal.deegan_packel),
-        "holler": texts(&minimal.holler),
-        "johnston": texts(&minimal.johnston),
+        "deegan_packel": fraction_strings(&minimal.deegan_packel),
+        "holler": fraction_strings(&minimal.holler),
+        "johnston": fraction_strings(&minimal.johnston),
     }))
 }
 
@@ -124,12 +124,12 @@ fn double_majority(given: &Input) -> Result<Value, VectorError> {
     }))
 }
 
-fn penrose(given: &Input) -> Result<Value, VectorError> {
+fn penrose_law(given: &Input) -> Result<Value, VectorError> {
     let n = given.get("n")?.whole()?;
     Ok(json!({ "pivot_probability": power::penrose_pivot(n), "approximation": power::penrose_approximation(n) }))
 }
 
-fn inequality(given: &Input) -> Result<Value, VectorError> {
+fn inequality_measures(given: &Input) -> Result<Value, VectorError> {
     let values = given.get("values")?;
     let nothing = || values.refused("at least one value above 0", "concentration is undefined if all values are 0");
     // Only shares matter, so amounts that are too long for 64 bits are all cut by as many bits.
@@ -150,7 +150,7 @@ fn inequality(given: &Input) -> Result<Value, VectorError> {
 }
 
 fn optimal_weights(given: &Input) -> Result<Value, VectorError> {
-    let competence = given.get("competence")?.each(Input::chance)?;
+    let competence = given.get("competence")?.each(Input::probability)?;
     let weights = power::expert_weights(&competence);
     Ok(json!({
         "p_simple_majority": power::majority_correct(&competence),

@@ -44,7 +44,12 @@ pub enum Tolerance {
 pub fn read(text: &str) -> Result<Vec<Vector>, VectorError> {
     let unread = |error: serde_json::Error| {
         let place = format!("line {}, column {}", error.line(), error.column());
-        malformed(&place, &format!("text that is not JSON: {}", without_place(&error)), "JSON", "see the shipped file of vectors")
+        malformed(
+            &place,
+            &format!("text that is not JSON: {}", without_position(&error)),
+            "JSON",
+            "see the shipped file of vectors",
+        )
     };
     serde_json::from_str::<IgnoredAny>(text).map_err(unread)?;
     let file: Value = serde_json::from_str(&exact_numbers::keep_long_numbers(text)).map_err(unread)?;
@@ -57,15 +62,15 @@ pub fn read(text: &str) -> Result<Vec<Vector>, VectorError> {
         }
     }
     let list = file.get("vectors").and_then(Value::as_array);
-    let list = list.ok_or_else(|| malformed("vectors", &told(file.get("vectors")), "a list of vectors", hint))?;
+    let list = list.ok_or_else(|| malformed("vectors", &describe_value(file.get("vectors")), "a list of vectors", hint))?;
     if let Some(count) = file.get("count").filter(|count| count.as_u64() != Some(list.len() as u64)) {
         let hint = "the file may have been cut off; count again and correct `count`, or leave it out";
         return Err(malformed("count", &count.to_string(), &format!("{}, the number of vectors", list.len()), hint));
     }
-    list.iter().enumerate().map(|(idx, entry)| vector(idx, entry)).collect()
+    list.iter().enumerate().map(|(idx, entry)| parse_vector(idx, entry)).collect()
 }
 
-fn vector(idx: usize, entry: &Value) -> Result<Vector, VectorError> {
+fn parse_vector(idx: usize, entry: &Value) -> Result<Vector, VectorError> {
     let place = match entry.get("id").and_then(Value::as_str) {
         Some(id) => format!("vectors[{idx}] ({id})"),
         None => format!("vectors[{idx}]"),
@@ -73,7 +78,7 @@ fn vector(idx: usize, entry: &Value) -> Result<Vector, VectorError> {
     let part = |key: &str, what: &str| {
         malformed(
             &format!("{place}.{key}"),
-            &told(entry.get(key)),
+            &describe_value(entry.get(key)),
             what,
             "every vector has id, kind, inputs, expected and tolerance",
         )
@@ -90,13 +95,13 @@ fn vector(idx: usize, entry: &Value) -> Result<Vector, VectorError> {
         source: entry.get("source").and_then(Value::as_str).unwrap_or_default().to_owned(),
         inputs: Value::Object(object("inputs")?),
         expected,
-        tolerance: tolerance(&object("tolerance")?).ok_or_else(|| {
+        tolerance: parse_tolerance(&object("tolerance")?).ok_or_else(|| {
             part("tolerance", "type `exact`, `abs` or `rel` with a value of at least 0, or `order-of-magnitude`")
         })?,
     })
 }
 
-fn tolerance(entry: &Map<String, Value>) -> Option<Tolerance> {
+fn parse_tolerance(entry: &Map<String, Value>) -> Option<Tolerance> {
     let value = || entry.get("value").and_then(Value::as_f64).filter(|value| *value >= 0.0);
     match entry.get("type")?.as_str()? {
         "exact" => Some(Tolerance::Exact),
@@ -108,7 +113,7 @@ fn tolerance(entry: &Map<String, Value>) -> Option<Tolerance> {
 }
 
 /// A value as a message tells it.
-pub(super) fn told(value: Option<&Value>) -> String {
+pub(super) fn describe_value(value: Option<&Value>) -> String {
     value.map_or_else(
         || "nothing".to_owned(),
         |value| {
@@ -126,7 +131,7 @@ pub(super) fn malformed(place: &str, found: &str, expected: &str, hint: &str) ->
 }
 
 /// What is wrong, without the line and column that are told as the place.
-fn without_place(error: &serde_json::Error) -> String {
+fn without_position(error: &serde_json::Error) -> String {
     let text = error.to_string();
     text.split(" at line ").next().unwrap_or_default().to_owned()
 }

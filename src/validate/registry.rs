@@ -3,7 +3,7 @@
 use super::kind::{Basis, Kind};
 use super::{behaviour, closed_forms, disputes, dual_governance, funding, governor, mechanisms, power, tally, veto};
 
-const FACT: Kind = Kind {
+const FACT_KIND: Kind = Kind {
     name: "empirical.fact",
     answered: Basis::NotCovered("for calibration, to the order of magnitude; to be compared with the bands of shipped scenarios"),
     answer: None,
@@ -11,8 +11,8 @@ const FACT: Kind = Kind {
     loose: &[],
 };
 
-const FAMILIES: &[&[Kind]] = &[
-    &[FACT],
+const KIND_FAMILIES: &[&[Kind]] = &[
+    &[FACT_KIND],
     power::KINDS,
     governor::KINDS,
     veto::KINDS,
@@ -27,10 +27,10 @@ const FAMILIES: &[&[Kind]] = &[
 
 /// A kind by name.
 pub fn find(name: &str) -> Option<&'static Kind> {
-    FAMILIES.iter().copied().flatten().find(|kind| kind.name == name)
+    KIND_FAMILIES.iter().copied().flatten().find(|kind| kind.name == name)
 }
 
 /// Every name.
 pub fn names() -> impl Iterator<Item = &'static str> {
-    FAMILIES.iter().copied().flatten().map(|kind| kind.name)
+    KIND_FAMILIES.iter().copied().flatten().map(|kind| kind.name)
 }

@@ -26,16 +26,16 @@ const MILLIONTHS: u64 = 1_000_000;
 
 pub(super) const KINDS: &[Kind] = &[
     Kind::rule("majority_vote.aragon", aragon_majority),
-    Kind::rule("moloch_v2.did_pass", moloch_did_pass).loosely(&[("fail_reasons", Loose::Set)]),
+    Kind::rule("moloch_v2.did_pass", moloch_did_pass).compared_loosely(&[("fail_reasons", Loose::Set)]),
     Kind::rule("moloch_v2.pipeline", moloch_pipeline),
     Kind::rule("baal_v3.process", baal_process),
     Kind::rule("multisig.aragon", multisig),
     Kind::rule("multisig.safe_admin", safe_admin),
-    Kind::rule("staged_process.aragon_spp", staged),
-    Kind::rule("consent.holacracy", holacracy),
-    Kind::rule("consent.rfcbot", rfcbot),
+    Kind::rule("staged_process.aragon_spp", staged_proposal),
+    Kind::rule("consent.holacracy", holacracy_decision),
+    Kind::rule("consent.rfcbot", rfcbot_final_comment),
     Kind::rule("snapshot.tally", snapshot::tally),
-    Kind::rule("quorum.debian_sqrt", debian),
+    Kind::rule("quorum.debian_sqrt", debian_resolution),
     Kind::rule("quorum.participation_ema", participation_ema),
     Kind::rule("nouns.dynamic_quorum", dynamic_quorum),
     Kind::rule("nouns.fork", fork),
@@ -46,7 +46,7 @@ fn aragon_majority(given: &Input) -> Result<Value, VectorError> {
     let modes = [("Standard", Early::Never), ("EarlyExecution", Early::Carried), ("VoteReplacement", Early::Never)];
     let early = given.get("mode")?.word(&modes)?;
     let amounts @ [yes, no, abstain, all] = given.tokens_at(["yes", "no", "abstain", "total_power"])?;
-    let is_open = given.get("open")?.truth()?;
+    let is_open = given.get("open")?.boolean()?;
     let (support, turnout, approval) =
         (share("support_threshold_ppm")?, share("min_participation_ppm")?, share("min_approval_ppm")?);
     let vote = |quorum, majority| Vote::plain(Some(Ticks(1)), quorum, majority);
@@ -102,7 +102,7 @@ fn moloch_did_pass(given: &Input) -> Result<Value, VectorError> {
         (!has_majority(given, yes, no)?, "majority"),
         (!is_left, "dilution"),
         // Its own books say who was expelled and what is in the bank.
-        (given.get("applicant_jailed")?.truth()?, "jailed"),
+        (given.get("applicant_jailed")?.boolean()?, "jailed"),
         (given.get("payment_requested")?.tokens()? > given.get("guild_balance")?.tokens()?, "insufficient_funds"),
     ];
     let reasons: Vec<&str> = reasons.into_iter().filter(|(fails, _)| *fails).map(|(_, reason)| reason).collect();
@@ -142,15 +142,15 @@ fn baal_process(given: &Input) -> Result<Value, VectorError> {
 fn multisig(given: &Input) -> Result<Value, VectorError> {
     let (whole, count) = (|key: &str| given.get(key)?.whole(), |key: &str| given.get(key)?.count());
     // Both ends of the window belong to it: its length is that of the stage, whose council knows no clock.
-    let (window, now, executed) = (whole("start")?..=whole("end")?, whole("t")?, given.get("executed")?.truth()?);
+    let (window, now, executed) = (whole("start")?..=whole("end")?, whole("t")?, given.get("executed")?.boolean()?);
     let is_open = !executed && window.contains(&now);
     let (signed, needed) = (count("approvals")?, count("min_approvals")?);
-    let is_approved = Council::of(needed).verdict(&heads(signed, 0)) == Verdict::Pass;
+    let is_approved = Council::of(needed).verdict(&head_count_facts(signed, 0)) == Verdict::Pass;
     Ok(json!({ "open": is_open, "can_execute": is_open && is_approved }))
 }
 
 /// A question on which so many have spoken for it and against it.
-fn heads(yes: u32, no: u32) -> Facts<'static> {
+fn head_count_facts(yes: u32, no: u32) -> Facts<'static> {
     let [yes, no] = [yes, no].map(|seats| Side { seats, ..Side::default() });
     Facts { count: Count { yes, no, ..Count::default() }, ..Facts::all_spoken(Side::default()) }
 }
@@ -195,7 +195,7 @@ fn safe_admin(given: &Input) -> Result<Value, VectorError> {
 }
 
 /// A stage is a council of bodies, which may go on until its longest stay is over.
-fn staged(given: &Input) -> Result<Value, VectorError> {
+fn staged_proposal(given: &Input) -> Result<Value, VectorError> {
     let whole = |key: &str| given.get(key)?.whole();
     let length = |key: &str| whole(key).map(external_votes::ticks);
     let number = |key: &str| whole(key).map(|number| u32::try_from(number).unwrap_or(u32::MAX));
@@ -203,7 +203,7 @@ fn staged(given: &Input) -> Result<Value, VectorError> {
     let (approvals, vetoes) = (number("approval_threshold")?, Some(number("veto_threshold")?).filter(|vetoes| *vetoes > 0));
     let council = Council { not_before, vetoes, veto_for, ..Council::of(approvals) };
     let (entered, now) = (whole("last_transition")?, whole("t")?);
-    let spoken = heads(number("approvals")?, number("vetoes")?);
+    let spoken = head_count_facts(number("approvals")?, number("vetoes")?);
     let may_go_on = |elapsed: u64| council.verdict(&Facts { elapsed: external_votes::ticks(elapsed), ..spoken }) == Verdict::Pass;
     Ok(json!({ "state": match now.checked_sub(entered) {
         Some(elapsed) if elapsed > longest => "Expired",
@@ -212,13 +212,13 @@ fn staged(given: &Input) -> Result<Value, VectorError> {
     } }))
 }
 
-fn holacracy(given: &Input) -> Result<Value, VectorError> {
+fn holacracy_decision(given: &Input) -> Result<Value, VectorError> {
     let mut valid = Vec::new();
     for member in given.get("members")?.list()? {
         let who = member.get("who")?.text()?;
-        let present = member.optional("present", Input::truth)?.unwrap_or(true);
+        let present = member.optional("present", Input::boolean)?.unwrap_or(true);
         let Some(tests) = member.find("objection") else { continue };
-        let test = |key: &str| tests.find(key).map_or(Ok(false), |test| test.truth());
+        let test = |key: &str| tests.find(key).map_or(Ok(false), |test| test.boolean());
         let objection = Objection {
             harms: test("a")?,
             is_new: test("b")?,
@@ -234,12 +234,12 @@ fn holacracy(given: &Input) -> Result<Value, VectorError> {
 }
 
 /// The final comment period starts once no more than two reviewers are missing.
-fn rfcbot(given: &Input) -> Result<Value, VectorError> {
+fn rfcbot_final_comment(given: &Input) -> Result<Value, VectorError> {
     let seats = |key: &str| given.get(key)?.whole().map(|number| u32::try_from(number).unwrap_or(u32::MAX));
     let (reviewers, approved, concerns) = (seats("reviewers")?, seats("approved")?, seats("unresolved_concerns")?);
     let [electorate, pending] = [reviewers, concerns].map(|seats| Side { seats, ..Side::default() });
     let rule = Consent { missing: Some(2), ..Consent::blocked_by(1) };
-    let facts = Facts { electorate, pending, tabled: false, ..heads(approved, 0) };
+    let facts = Facts { electorate, pending, tabled: false, ..head_count_facts(approved, 0) };
     Ok(json!({ "fcp_starts": rule.verdict(&facts) == Verdict::Pass }))
 }
 
@@ -248,7 +248,7 @@ fn rfcbot(given: &Input) -> Result<Value, VectorError> {
 ///
 /// # Source
 /// Debian constitution, 4.2 and A.6.
-fn debian(given: &Input) -> Result<Value, VectorError> {
+fn debian_resolution(given: &Input) -> Result<Value, VectorError> {
     let members = given.get("members")?;
     let developers =
         u32::try_from(members.whole()?).map_err(|_| members.refused("fewer than 2^32", "use a realistic number of members"))?;

@@ -23,12 +23,12 @@ pub(super) const KINDS: &[Kind] = &[
 ];
 
 /// A review in which enough weight stops.
-fn review(window: Ticks, objections: Objections, bites: Bites) -> Optimistic {
+fn optimistic_rule(window: Ticks, objections: Objections, bites: Bites) -> Optimistic {
     Optimistic { bites, ..Optimistic::of(window, objections) }
 }
 
 /// What a review says after so much time, with these objections.
-fn after(rule: &Optimistic, elapsed: Ticks, objections: Weight, all: Weight) -> Verdict {
+fn verdict_after(rule: &Optimistic, elapsed: Ticks, objections: Weight, all: Weight) -> Verdict {
     rule.verdict(&Facts { elapsed, objections: external_votes::side(objections), ..Facts::all_spoken(external_votes::side(all)) })
 }
 
@@ -52,10 +52,10 @@ fn aragon_veto<'v>(given: &Input<'v>) -> Result<Value, VectorError> {
         return Err(given.refused("voting power above 0 and a ratio from 1 to 1000000", "the contract rejects other values"));
     }
     let (share, window) = (Ratio { num, den: MILLION }, ticks(end.saturating_sub(start)));
-    let rule = review(window, Objections::Weight(share), Bites::AtEnd);
+    let rule = optimistic_rule(window, Objections::Weight(share), Bites::AtEnd);
     let verdict = |elapsed: Ticks, tally: u128| {
         let [tally, all] = weight_scaling::fraction(given, share, [tally, power]).expect("the share has six decimals");
-        after(&rule, elapsed, tally, all)
+        verdict_after(&rule, elapsed, tally, all)
     };
     let is_vetoed = |tally: u128| verdict(window, tally) == Verdict::Block;
     let says = |vetoes: &Vetoes, now: u64, word: Verdict| {
@@ -83,7 +83,7 @@ fn aragon_veto<'v>(given: &Input<'v>) -> Result<Value, VectorError> {
         }
     };
     let mut vetoes = Vetoes::default();
-    let left = trace.lead(&mut vetoes, act, |vetoes, now| {
+    let left = trace.replay(&mut vetoes, act, |vetoes, now| {
         json!({
             "open": says(vetoes, now, Verdict::Open),
             "vetoed": is_vetoed(vetoes.tally),
@@ -103,8 +103,8 @@ fn snapshot_x_status(given: &Input) -> Result<Value, VectorError> {
     let whole = |key: &str| given.get(key)?.whole();
     let (now, start, min_end, end) = (whole("t")?, whole("start")?, whole("min_end")?, whole("max_end")?);
     let [quorum, against] = weight_scaling::ranks(given.tokens_at(["quorum", "votes_against"])?);
-    let rule = review(ticks(end.saturating_sub(start)), Objections::Votes(quorum), Bites::AtOnce);
-    Ok(json!({ "status": match after(&rule, ticks(now.saturating_sub(start)), against, against) {
+    let rule = optimistic_rule(ticks(end.saturating_sub(start)), Objections::Votes(quorum), Bites::AtOnce);
+    Ok(json!({ "status": match verdict_after(&rule, ticks(now.saturating_sub(start)), against, against) {
         Verdict::Block => "Rejected",
         _ if now < start => "VotingDelay",
         Verdict::Open if now < min_end => "VotingPeriod",
@@ -117,7 +117,7 @@ fn snapshot_x_status(given: &Input) -> Result<Value, VectorError> {
 ///
 /// # Source
 /// ethereum-optimism/OPerating-manual `manual.md` v1.0.0, "Veto Procedure".
-const TIERS: [[u64; 3]; 2] = [[17, 14, 11], [23, 20, 17]];
+const VETO_THRESHOLD_TIERS: [[u64; 3]; 2] = [[17, 14, 11], [23, 20, 17]];
 
 fn stakeholder_veto(given: &Input) -> Result<Value, VectorError> {
     let shares = given.get("veto_share_by_group")?.entries()?;
@@ -127,9 +127,9 @@ fn stakeholder_veto(given: &Input) -> Result<Value, VectorError> {
         Ok(GroupFacts { electorate, objections, ..GroupFacts::default() })
     };
     let groups = shares.iter().map(group).collect::<Result<Vec<GroupFacts>, VectorError>>()?;
-    let tiers = TIERS[usize::from(given.get("appeal_round")?.truth()?)];
+    let tiers = VETO_THRESHOLD_TIERS[usize::from(given.get("appeal_round")?.boolean()?)];
     let tier = |(count, percent): (u32, u64)| GroupTier { count, each: Ratio { num: percent, den: 100 } };
-    let rule = review(Ticks(1), Objections::Groups((2..).zip(tiers).map(tier).collect()), Bites::AtEnd);
+    let rule = optimistic_rule(Ticks(1), Objections::Groups((2..).zip(tiers).map(tier).collect()), Bites::AtEnd);
     let facts = Facts { elapsed: Ticks(1), groups: &groups, ..Facts::all_spoken(Side::default()) };
     Ok(json!({ "vetoed": rule.verdict(&facts) == Verdict::Block }))
 }

@@ -25,11 +25,11 @@ pub fn ranks<const N: usize>(amounts: [u128; N]) -> [Weight; N] {
 /// The result does not fit into 64 bits, which takes a share with more than eighteen decimals.
 pub fn fraction(given: &Input, share: Ratio, amounts: [u128; 2]) -> Result<[Weight; 2], VectorError> {
     let refused = |_| given.refused("shares of at most eighteen decimals", "round them");
-    let [part, whole] = reduce(share, amounts).map(|amount| u64::try_from(amount).map(Weight).map_err(refused));
+    let [part, whole] = reduce_weights(share, amounts).map(|amount| u64::try_from(amount).map(Weight).map_err(refused));
     Ok([part?, whole?])
 }
 
-fn reduce(share: Ratio, [part, whole]: [u128; 2]) -> [u128; 2] {
+fn reduce_weights(share: Ratio, [part, whole]: [u128; 2]) -> [u128; 2] {
     let (num, den) = (u128::from(share.num), u128::from(share.den));
     // Taking `num` from the part and `den` from the whole leaves the distance to the threshold as it is.
     let steps = (whole / den).min(part.checked_div(num).unwrap_or(u128::MAX)).saturating_sub(1);
@@ -57,7 +57,7 @@ mod tests {
         let amounts = || (0..40).chain([10_u128.pow(30)]);
         for share in (0..7).flat_map(|num| (1..6).map(move |den| Ratio { num, den })) {
             for pair in amounts().flat_map(|part| amounts().map(move |whole| [part, whole])) {
-                let reduced = reduce(share, pair);
+                let reduced = reduce_weights(share, pair);
                 assert_eq!(compare(share, reduced), compare(share, pair), "{share:?} {pair:?}");
                 assert!(reduced.iter().all(|amount| *amount < 20), "{share:?} {pair:?}");
             }

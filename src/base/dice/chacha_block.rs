@@ -15,10 +15,10 @@ pub fn block(key: &[u64; 4], counter: u64, nonce: u64) -> [u64; 8] {
     let start = [CONSTANTS, words([key[0], key[1]]), words([key[2], key[3]]), words([counter, nonce])];
     let [mut a, mut b, mut c, mut d] = start;
     for _ in 0..4 {
-        (a, b, c, d) = quarters(a, b, c, d);
-        (b, c, d) = (turned(b, 1), turned(c, 2), turned(d, 3));
-        (a, b, c, d) = quarters(a, b, c, d);
-        (b, c, d) = (turned(b, 3), turned(c, 2), turned(d, 1));
+        (a, b, c, d) = quarter_rounds(a, b, c, d);
+        (b, c, d) = (rotate_row(b, 1), rotate_row(c, 2), rotate_row(d, 3));
+        (a, b, c, d) = quarter_rounds(a, b, c, d);
+        (b, c, d) = (rotate_row(b, 3), rotate_row(c, 2), rotate_row(d, 1));
     }
     let mixed = [a, b, c, d];
     let word = |at: usize| u64::from(mixed[at / 4][at % 4].wrapping_add(start[at / 4][at % 4]));
@@ -26,21 +26,21 @@ pub fn block(key: &[u64; 4], counter: u64, nonce: u64) -> [u64; 8] {
 }
 
 /// Four quarter rounds side by side.
-fn quarters(a: Row, b: Row, c: Row, d: Row) -> (Row, Row, Row, Row) {
-    let (a, d) = half(a, b, d, 16);
-    let (c, b) = half(c, d, b, 12);
-    let (a, d) = half(a, b, d, 8);
-    let (c, b) = half(c, d, b, 7);
+fn quarter_rounds(a: Row, b: Row, c: Row, d: Row) -> (Row, Row, Row, Row) {
+    let (a, d) = add_xor_rotate(a, b, d, 16);
+    let (c, b) = add_xor_rotate(c, d, b, 12);
+    let (a, d) = add_xor_rotate(a, b, d, 8);
+    let (c, b) = add_xor_rotate(c, d, b, 7);
     (a, b, c, d)
 }
 
 /// `sum += term; other = (other ^ sum) <<< by`.
-fn half(sum: Row, term: Row, other: Row, by: u32) -> (Row, Row) {
+fn add_xor_rotate(sum: Row, term: Row, other: Row, by: u32) -> (Row, Row) {
     let sum: Row = std::array::from_fn(|lane| sum[lane].wrapping_add(term[lane]));
     (sum, std::array::from_fn(|lane| (other[lane] ^ sum[lane]).rotate_left(by)))
 }
 
 /// The row begun at another column.
-fn turned(row: Row, by: usize) -> Row {
+fn rotate_row(row: Row, by: usize) -> Row {
     std::array::from_fn(|lane| row[(lane + by) % 4])
 }

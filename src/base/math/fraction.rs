@@ -40,13 +40,13 @@ impl fmt::Display for Fraction {
 /// `num / den` as a float, within one unit in the last place, however big both are. `den` must not be zero.
 pub(crate) fn quotient(num: &BigUint, den: &BigUint) -> f64 {
     // Both are brought to where the quotient has 64 or 65 bits: more than a float keeps, and never too big for one.
-    let shift = 64 + bits(den) - bits(num);
+    let shift = 64 + bit_length(den) - bit_length(num);
     let scaled = if shift >= 0 { (num << shift.unsigned_abs()) / den } else { num / (den << shift.unsigned_abs()) };
     let whole = scaled.iter_u64_digits().rev().fold(0_u128, |sum, digit| (sum << 64) | u128::from(digit));
     libm::scalbn(whole as f64, -shift)
 }
 
-fn bits(number: &BigUint) -> i32 {
+fn bit_length(number: &BigUint) -> i32 {
     i32::try_from(number.bits()).expect("a count of coalitions has fewer than 2^31 bits")
 }
 

@@ -3,34 +3,34 @@
 //! Every number comes out with the bits of its plain twin in [`super`]: only sums, products, quotients and integers, in the twin's
 //! order, and no step that depends on a number's neighbours.
 
-use super::{CENTRE, MIDDLE, TAIL, ratio};
+use super::{CENTRE_COEFFICIENTS, MIDDLE_COEFFICIENTS, TAIL_COEFFICIENTS, evaluate_rational};
 
 /// The natural logarithm of each number, as [`super::ln`]. Numbers must be positive, finite and not subnormal.
 pub fn ln(numbers: &mut [f64]) {
     // The coefficients and the reduction are those of `libm`, after FreeBSD's `e_log.c`.
     const TO_HALF_ROOT: u64 = (0x3ff0_0000 - 0x3fe6_a09e) << 32;
     const HALF_ROOT: u64 = 0x3fe6_a09e << 32;
-    const FRACTION: u64 = (1 << 52) - 1;
+    const MANTISSA_MASK: u64 = (1 << 52) - 1;
     // As an integer's bits are the lowest of a float in [2^52, 2^53), this much has to be taken off again.
     const AS_FLOAT: u64 = 0x4330_0000_0000_0000;
-    const OFFSET: f64 = (1_u64 << 52) as f64 + 1023.0;
+    const EXPONENT_OFFSET: f64 = (1_u64 << 52) as f64 + 1023.0;
     for number in numbers {
         let moved = number.to_bits().wrapping_add(TO_HALF_ROOT);
-        let exponent = f64::from_bits(AS_FLOAT | (moved >> 52)) - OFFSET;
-        let f = f64::from_bits((moved & FRACTION).wrapping_add(HALF_ROOT)) - 1.0;
+        let exponent = f64::from_bits(AS_FLOAT | (moved >> 52)) - EXPONENT_OFFSET;
+        let f = f64::from_bits((moved & MANTISSA_MASK).wrapping_add(HALF_ROOT)) - 1.0;
         let hfsq = 0.5 * f * f;
         let s = f / (2.0 + f);
         let z = s * s;
         let w = z * z;
-        let t1 = w * (LG[1] + w * (LG[3] + w * LG[5]));
-        let t2 = z * (LG[0] + w * (LG[2] + w * (LG[4] + w * LG[6])));
+        let t1 = w * (LOG_COEFFICIENTS[1] + w * (LOG_COEFFICIENTS[3] + w * LOG_COEFFICIENTS[5]));
+        let t2 = z * (LOG_COEFFICIENTS[0] + w * (LOG_COEFFICIENTS[2] + w * (LOG_COEFFICIENTS[4] + w * LOG_COEFFICIENTS[6])));
         *number = s * (hfsq + (t2 + t1)) + exponent * LN2_LOW - hfsq + f + exponent * LN2_HIGH;
     }
 }
 
 const LN2_HIGH: f64 = 6.931_471_803_691_238e-1;
 const LN2_LOW: f64 = 1.908_214_929_270_587_7e-10;
-const LG: [f64; 7] = [
+const LOG_COEFFICIENTS: [f64; 7] = [
     6.666_666_666_666_735e-1,
     3.999_999_999_940_942e-1,
     2.857_142_874_366_239e-1,
@@ -57,13 +57,13 @@ fn normal_quantiles<const N: usize>(numbers: &mut [f64]) {
     given.copy_from_slice(numbers);
     for number in numbers.iter_mut() {
         let q = *number - 0.5;
-        *number = q * ratio(0.180_625 - q * q, &CENTRE);
+        *number = q * evaluate_rational(0.180_625 - q * q, &CENTRE_COEFFICIENTS);
     }
-    tails::<N>(given, numbers);
+    recompute_tails::<N>(given, numbers);
 }
 
 /// Works out again what lies too far out for the middle of the distribution: `quantiles` of `given` numbers.
-fn tails<const N: usize>(given: &[f64], quantiles: &mut [f64]) {
+fn recompute_tails<const N: usize>(given: &[f64], quantiles: &mut [f64]) {
     let (mut places, mut roots, mut sizes, mut n) = ([0; N], [0.0; N], [0.0; N], 0);
     for (place, given) in given.iter().enumerate() {
         // Written in any case and kept if it counts: which are far out cannot be foreseen, and a wrong guess costs more.
@@ -74,10 +74,10 @@ fn tails<const N: usize>(given: &[f64], quantiles: &mut [f64]) {
     ln(roots);
     for (root, size) in roots.iter_mut().zip(&mut sizes) {
         *root = super::sqrt(-*root);
-        *size = ratio(*root - 1.6, &MIDDLE);
+        *size = evaluate_rational(*root - 1.6, &MIDDLE_COEFFICIENTS);
     }
     for ((place, root), size) in places.iter().zip(roots).zip(sizes) {
-        let size = if *root <= 5.0 { size } else { ratio(*root - 5.0, &TAIL) };
+        let size = if *root <= 5.0 { size } else { evaluate_rational(*root - 5.0, &TAIL_COEFFICIENTS) };
         quantiles[*place] = if given[*place] < 0.5 { -size } else { size };
     }
 }

@@ -48,14 +48,14 @@ fn turned_by(class: usize, members: &[usize], wins: &impl Fn(&[usize]) -> bool) 
 /// Calls `visit` with every composition of a coalition, heads by class, and the number of coalitions that have it.
 fn for_each_composition(members: &[usize], visit: &mut impl FnMut(&[usize], &BigUint)) {
     let rows: Vec<Vec<BigUint>> = members.iter().map(|&members| binomials(members)).collect();
-    descend(&rows, &mut Vec::new(), &BigUint::from(1_u8), visit);
+    visit_compositions(&rows, &mut Vec::new(), &BigUint::from(1_u8), visit);
 }
 
-fn descend(rows: &[Vec<BigUint>], heads: &mut Vec<usize>, ways: &BigUint, visit: &mut impl FnMut(&[usize], &BigUint)) {
+fn visit_compositions(rows: &[Vec<BigUint>], heads: &mut Vec<usize>, ways: &BigUint, visit: &mut impl FnMut(&[usize], &BigUint)) {
     let Some(row) = rows.get(heads.len()) else { return visit(heads, ways) };
     for (n, choices) in row.iter().enumerate() {
         heads.push(n);
-        descend(rows, heads, &(ways * choices), visit);
+        visit_compositions(rows, heads, &(ways * choices), visit);
         heads.pop();
     }
 }

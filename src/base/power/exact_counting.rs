@@ -27,9 +27,9 @@ pub(super) fn swings(game: &Reduction, by_size: bool) -> Option<Swings> {
         return Some(by_heads(game));
     }
     if halves <= least {
-        return Some(differences(game, by_size, &Halves(game)));
+        return Some(swings_from_census(game, by_size, &Halves(game)));
     }
-    dynamic_programming::build(game, by_size).map(|table| differences(game, by_size, table.as_ref()))
+    dynamic_programming::build(game, by_size).map(|table| swings_from_census(game, by_size, table.as_ref()))
 }
 
 /// Machine operations that counting heads of each weight takes.
@@ -49,7 +49,7 @@ fn by_heads(game: &Reduction) -> Swings {
     Swings { winning, ..found }
 }
 
-fn differences(game: &Reduction, by_size: bool, census: &dyn Census) -> Swings {
+fn swings_from_census(game: &Reduction, by_size: bool, census: &dyn Census) -> Swings {
     let n_players = game.n_players();
     let n_limits = if by_size { n_players } else { 1 };
     let too_light = &game.quotas[..n_limits];
@@ -84,8 +84,8 @@ mod tests {
                 let small = Reduction::of(&game);
                 for by_size in [true, !small.is_flat()] {
                     let by_table = dynamic_programming::build(&small, by_size).expect("small numbers fit");
-                    let by_table = differences(&small, by_size, by_table.as_ref());
-                    prop_assert_eq!(&by_table, &differences(&small, by_size, &Halves(&small)));
+                    let by_table = swings_from_census(&small, by_size, by_table.as_ref());
+                    prop_assert_eq!(&by_table, &swings_from_census(&small, by_size, &Halves(&small)));
                     prop_assert!(!by_size || by_table == by_heads(&small));
                 }
             }

@@ -31,10 +31,14 @@ impl Reduction {
     /// The small twin of a game.
     pub(super) fn of(game: &Game) -> Reduction {
         let dual = game.dual();
-        if reach(&dual) < reach(game) { Reduction::plainly(&dual, true) } else { Reduction::plainly(game, false) }
+        if reach(&dual) < reach(game) {
+            Reduction::from_weight_classes(&dual, true)
+        } else {
+            Reduction::from_weight_classes(game, false)
+        }
     }
 
-    fn plainly(game: &Game, dual: bool) -> Reduction {
+    fn from_weight_classes(game: &Game, dual: bool) -> Reduction {
         // Where heads count, a player without weight is still one of them.
         let keeps_zeros = !game.is_flat();
         let mut distinct: Vec<u64> = game.weights().iter().copied().filter(|&weight| weight > 0 || keeps_zeros).collect();
@@ -72,7 +76,7 @@ impl Reduction {
 
     /// All weights that can be too little lie below: the largest quota that can be reached at all.
     pub(super) fn reach(&self) -> u128 {
-        highest(&self.quotas, self.total)
+        highest_reachable_quota(&self.quotas, self.total)
     }
 
     /// Weights of all players, lightest first.
@@ -82,10 +86,10 @@ impl Reduction {
 }
 
 fn reach(game: &Game) -> u128 {
-    highest(game.quotas(), game.total())
+    highest_reachable_quota(game.quotas(), game.total())
 }
 
-fn highest(quotas: &[u128], total: u128) -> u128 {
+fn highest_reachable_quota(quotas: &[u128], total: u128) -> u128 {
     quotas.iter().copied().filter(|&quota| quota <= total).max().unwrap_or(0)
 }
 

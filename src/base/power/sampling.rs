@@ -16,7 +16,7 @@ pub(super) const Z: f64 = 1.959_963_984_540_054;
 impl Banzhaf {
     /// From random coalitions, with intervals. See [`sampled_banzhaf`].
     pub fn sampled(game: &Game, draws: u32, stream: &mut Stream) -> Banzhaf {
-        banzhaf(game.n_players(), draws, stream, |coalition, turns| look(game, coalition, turns))
+        banzhaf(game.n_players(), draws, stream, |coalition, turns| mark_swing_players(game, coalition, turns))
     }
 
     /// By counting where that is quick, else sampled.
@@ -86,7 +86,7 @@ pub(super) fn draws(n_players: usize) -> u32 {
 }
 
 /// Whether a coalition wins, and whose change of mind would change that.
-fn look(game: &Game, coalition: &[bool], turns: &mut [bool]) -> bool {
+fn mark_swing_players(game: &Game, coalition: &[bool], turns: &mut [bool]) -> bool {
     let heads = coalition.iter().filter(|&&is_in| is_in).count();
     let members = coalition.iter().zip(game.weights()).filter(|(is_in, _)| **is_in);
     let weight: u128 = members.map(|(_, &weight)| u128::from(weight)).sum();

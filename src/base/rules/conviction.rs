@@ -69,7 +69,7 @@ impl Rule for Conviction {
     /// 1Hive/conviction-voting-app @27df568f, `ConvictionVoting.sol`; see [`crate::theory::conviction`]. Departs from it in that
     /// all weight counts as active.
     fn verdict(&self, facts: &Facts) -> Verdict {
-        if self.exceeded(facts) == Some(true) { Verdict::Pass } else { Verdict::Open }
+        if self.exceeds_threshold(facts) == Some(true) { Verdict::Pass } else { Verdict::Open }
     }
 
     /// Conviction this morning: `y' = alpha y + x` for every tick since it was last counted, rounded down to the unit.
@@ -134,8 +134,8 @@ impl Rule for Conviction {
 impl Conviction {
     /// `y (b - a) (n P - R d)^2 q > p S b (d P)^2` with `alpha = a / b`, `beta = n / d`, `rho = p / q`, the pool `P` and the
     /// request `R`; `None` where the request is out of reach.
-    fn exceeded(&self, facts: &Facts) -> Option<bool> {
-        let (asked, pool) = fitting(facts.setting.asked.0, facts.setting.pool.0, self.reach);
+    fn exceeds_threshold(&self, facts: &Facts) -> Option<bool> {
+        let (asked, pool) = scale_to_fit(facts.setting.asked.0, facts.setting.pool.0, self.reach);
         let whole = self.reach.den.checked_mul(pool)?;
         let room = self.reach.num.checked_mul(pool)?.checked_sub(self.reach.den.checked_mul(asked)?).filter(|room| *room > 0)?;
         let has = Wide::product([facts.memory.gathered, self.keeps.den - self.keeps.num, room, room, self.scale.den]);
@@ -145,7 +145,7 @@ impl Conviction {
 }
 
 /// Both amounts in a unit in which their products with the fraction fit: the same one for both.
-fn fitting(asked: u64, pool: u64, fraction: Ratio) -> (u64, u64) {
+fn scale_to_fit(asked: u64, pool: u64, fraction: Ratio) -> (u64, u64) {
     let most = u64::MAX / fraction.num.max(fraction.den).max(1);
     let unit = asked.max(pool) / most + 1;
     (asked.div_ceil(unit), pool / unit)
@@ -227,8 +227,8 @@ mod tests {
 
     #[test]
     fn large_pools_are_compared_in_a_coarser_unit() {
-        let (asked, pool) = fitting(u64::MAX / 20, u64::MAX / 2, ratio(1, 5));
+        let (asked, pool) = scale_to_fit(u64::MAX / 20, u64::MAX / 2, ratio(1, 5));
         assert!(pool.checked_mul(5).is_some() && asked < pool);
-        assert_eq!(fitting(1_000, 15_000, ratio(1, 5)), (1_000, 15_000));
+        assert_eq!(scale_to_fit(1_000, 15_000, ratio(1, 5)), (1_000, 15_000));
     }
 }

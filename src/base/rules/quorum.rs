@@ -209,9 +209,9 @@ impl Quorum {
             | Quorum::ForAndAgainst(share)
             | Quorum::Against(share) => match rounding {
                 Rounding::Exact => share.is_reached_by(part, whole),
-                Rounding::Floor if share.strictly_above().is_some() => part > down(share.floor_of(whole)),
-                Rounding::Floor => part >= down(share.floor_of(whole)),
-                Rounding::Ceil => part >= up(share.ceil_of(whole)),
+                Rounding::Floor if share.strictly_above().is_some() => part > floor_to_whole_vote(share.floor_of(whole)),
+                Rounding::Floor => part >= floor_to_whole_vote(share.floor_of(whole)),
+                Rounding::Ceil => part >= ceil_to_whole_vote(share.ceil_of(whole)),
             },
             Quorum::ForWeight(votes) | Quorum::ParticipationWeight(votes) => part >= votes.0,
             Quorum::SquareRoot(factor) => reaches_root(factor.0, counted.seats, facts.electorate.seats),
@@ -221,7 +221,7 @@ impl Quorum {
                 if rounding == Rounding::Floor {
                     let [min_bps, max_bps] = [min, max].map(|share| share.floor_of(10_000));
                     let steps = Dynamic { min_bps, max_bps, coefficient_e6: slope.0.floor_of(1_000_000) };
-                    steps.votes(against, whole).is_none_or(|votes| part >= down(votes))
+                    steps.votes(against, whole).is_none_or(|votes| part >= floor_to_whole_vote(votes))
                 } else {
                     max.is_reached_by(part, whole) || reaches_growth(min, slope.0, against, part, whole)
                 }
@@ -304,12 +304,12 @@ impl QuorumBase {
 }
 
 /// Weight down to the whole vote.
-fn down(weight: u64) -> u64 {
+fn floor_to_whole_vote(weight: u64) -> u64 {
     weight / Weight::ONE.0 * Weight::ONE.0
 }
 
 /// Weight up to the whole vote.
-fn up(weight: u64) -> u64 {
+fn ceil_to_whole_vote(weight: u64) -> u64 {
     weight.div_ceil(Weight::ONE.0).saturating_mul(Weight::ONE.0)
 }
 

@@ -11,7 +11,7 @@ use crate::dice::Stream;
 use std::collections::BTreeMap;
 
 /// Settings, worlds or replicates that are enough to be dealt out whole.
-const MANY: usize = 10;
+const MIN_UNITS_TO_PERMUTE: usize = 10;
 
 /// Rows that cross settings with worlds; by default rows that stand each for itself.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -28,8 +28,8 @@ impl Crossing {
     /// A few settings are a grid, in which other levers do not get in each other's way; the luck of a few worlds is gone where there are
     /// many replicates. Both are dealt out row by row.
     pub fn of(rows: Vec<[usize; 2]>, replicates: usize) -> Crossing {
-        let [settings, worlds] = [0, 1].map(|side| units(&rows, side).len());
-        let together = [settings >= MANY, worlds >= MANY || replicates < MANY];
+        let [settings, worlds] = [0, 1].map(|side| distinct_units(&rows, side).len());
+        let together = [settings >= MIN_UNITS_TO_PERMUTE, worlds >= MIN_UNITS_TO_PERMUTE || replicates < MIN_UNITS_TO_PERMUTE];
         let is_crossed = settings > 1 && worlds > 1 && rows.len() > settings.max(worlds) && together != [false; 2];
         if is_crossed { Crossing { rows, together } } else { Crossing::default() }
     }
@@ -53,19 +53,19 @@ impl Crossing {
 
     /// How many of `n` rows have luck of their own.
     pub fn independent(&self, n: usize) -> usize {
-        let of = |side: usize| if self.together[side] { units(&self.rows, side).len() } else { n };
+        let of = |side: usize| if self.together[side] { distinct_units(&self.rows, side).len() } else { n };
         if self.is_crossed() { of(0).min(of(1)) } else { n }
     }
 
     /// `n` rows in random order: what came out of a row goes to another, with all that shares its luck.
     pub fn order(&self, n: usize, dice: &mut Stream) -> Vec<usize> {
         if !self.is_crossed() {
-            return shuffled(n, dice);
+            return random_permutation(n, dice);
         }
         let place: BTreeMap<[usize; 2], usize> = self.rows.iter().enumerate().map(|(at, row)| (*row, at)).collect();
-        let there = [0, 1].map(|side| units(&self.rows, side));
+        let there = [0, 1].map(|side| distinct_units(&self.rows, side));
         let deal = |side: usize, dice: &mut Stream| -> BTreeMap<usize, usize> {
-            let order = shuffled(there[side].len(), dice);
+            let order = random_permutation(there[side].len(), dice);
             there[side].iter().zip(order).map(|(unit, to)| (*unit, there[side][to])).collect()
         };
         let whole = [0, 1].map(|side| deal(side, dice));
@@ -97,7 +97,7 @@ impl Crossing {
             return drawn(n);
         }
         let times = [0, 1].map(|side| {
-            let units = if self.together[side] { units(&self.rows, side) } else { Vec::new() };
+            let units = if self.together[side] { distinct_units(&self.rows, side) } else { Vec::new() };
             let times = drawn(units.len());
             units.into_iter().zip(times).collect::<BTreeMap<usize, f64>>()
         });
@@ -109,14 +109,14 @@ impl Crossing {
 }
 
 /// The settings, or the worlds, that there are.
-fn units(rows: &[[usize; 2]], side: usize) -> Vec<usize> {
+fn distinct_units(rows: &[[usize; 2]], side: usize) -> Vec<usize> {
     let mut units: Vec<usize> = rows.iter().map(|row| row[side]).collect();
     units.sort_unstable();
     units.dedup();
     units
 }
 
-fn shuffled(n: usize, dice: &mut Stream) -> Vec<usize> {
+fn random_permutation(n: usize, dice: &mut Stream) -> Vec<usize> {
     let mut order: Vec<usize> = (0..n).collect();
     dice.shuffle(&mut order);
     order

@@ -38,7 +38,7 @@ pub fn apart_yes_no(a: &[f64], b: &[f64], level: f64) -> Option<Paired> {
     let wide = |one: f64, other: f64| math::sqrt(one * one + other * other);
     let low = apart.difference - wide(apart.b - of_b.low, of_a.high - apart.a);
     let high = apart.difference + wide(of_b.high - apart.b, apart.a - of_a.low);
-    let p = exact([yes(a), a.len()], [yes(b), b.len()]);
+    let p = fisher_exact_p_value([yes(a), a.len()], [yes(b), b.len()]);
     Some(Paired { interval: Some(Interval { low, high, method: Method::Newcombe }), p: Some(p), ..apart })
 }
 
@@ -65,7 +65,7 @@ pub fn one_way(groups: &[Vec<f64>]) -> Option<f64> {
 }
 
 /// Fisher's exact p value of two shares, each so many of so many.
-fn exact([yes_a, n_a]: [usize; 2], [yes_b, n_b]: [usize; 2]) -> f64 {
+fn fisher_exact_p_value([yes_a, n_a]: [usize; 2], [yes_b, n_b]: [usize; 2]) -> f64 {
     let ways = |n: usize, k: usize| {
         math::ln_gamma(n as f64 + 1.0) - math::ln_gamma(k as f64 + 1.0) - math::ln_gamma((n - k) as f64 + 1.0)
     };

@@ -4,7 +4,7 @@ use std::cell::RefCell;
 use std::collections::BTreeMap;
 
 /// Answers kept; more are forgotten all at once.
-const KEPT: usize = 1024;
+const MAX_CACHED_RESULTS: usize = 1024;
 
 /// A memory of what a pure function answered, one for each thread.
 pub struct Memo<K, V>(RefCell<BTreeMap<K, V>>);
@@ -22,7 +22,7 @@ impl<K: Ord, V: Clone> Memo<K, V> {
         }
         let new = answer();
         let mut known = self.0.borrow_mut();
-        if known.len() >= KEPT {
+        if known.len() >= MAX_CACHED_RESULTS {
             known.clear();
         }
         known.insert(key, new.clone());

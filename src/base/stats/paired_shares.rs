@@ -15,22 +15,22 @@ use crate::theory::binomial;
 /// When the two are not equally long: a bug of the caller.
 pub fn paired_yes_no(a: &[f64], b: &[f64], level: f64) -> Option<Paired> {
     let paired = paired(a, b, level)?;
-    let table = Table::of(a, b);
-    Some(Paired { interval: table.interval(level), p: Some(table.p()), ..paired })
+    let table = ContingencyTable::from_pairs(a, b);
+    Some(Paired { interval: table.interval(level), p: Some(table.mcnemar_p_value()), ..paired })
 }
 
 /// Pairs by what they say.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct Table {
+struct ContingencyTable {
     both: usize,
     only_a: usize,
     only_b: usize,
     neither: usize,
 }
 
-impl Table {
-    fn of(a: &[f64], b: &[f64]) -> Table {
-        let mut table = Table { both: 0, only_a: 0, only_b: 0, neither: 0 };
+impl ContingencyTable {
+    fn from_pairs(a: &[f64], b: &[f64]) -> ContingencyTable {
+        let mut table = ContingencyTable { both: 0, only_a: 0, only_b: 0, neither: 0 };
         for (a, b) in a.iter().zip(b) {
             match (*a >= 0.5, *b >= 0.5) {
                 (true, true) => table.both += 1,
@@ -44,7 +44,7 @@ impl Table {
 
     /// The interval of the share of `b` less that of `a`: Wilson's ends of the two, put together as their correlation says.
     fn interval(self, level: f64) -> Option<Interval> {
-        let Table { both, only_a, only_b, neither } = self;
+        let ContingencyTable { both, only_a, only_b, neither } = self;
         let n = both + only_a + only_b + neither;
         let of = |yes: usize| {
             let interval = wilson(yes, n, level)?;
@@ -72,7 +72,7 @@ impl Table {
     }
 
     /// The chance that the pairs that differ divide at least as unevenly if neither side is more likely.
-    fn p(self) -> f64 {
+    fn mcnemar_p_value(self) -> f64 {
         let differ = u32::try_from(self.only_a + self.only_b).expect("runs are counted in u32");
         let fewer = self.only_a.min(self.only_b);
         let tail: f64 = binomial::probabilities(differ, 0.5)[..=fewer].iter().sum();

@@ -29,13 +29,13 @@ pub fn quantile(sorted: &[f64], p: f64) -> Option<f64> {
 pub fn quantile_interval(sorted: &[f64], p: f64, level: f64) -> Option<Interval> {
     thread_local! { static RANKS: Memo<(u32, u64, u64), Option<(usize, usize)>> = const { Memo::new() } }
     let n = u32::try_from(sorted.len()).ok()?;
-    let (low, high) = RANKS.with(|memo| memo.of((n, p.to_bits(), level.to_bits()), || ranks(n, p, level)))?;
+    let (low, high) = RANKS.with(|memo| memo.of((n, p.to_bits(), level.to_bits()), || interval_ranks(n, p, level)))?;
     Some(Interval { low: sorted[low - 1], high: sorted[high - 1], method: Method::OrderStatistics })
 }
 
 /// The ranks, from 1, of the bracketing values: the largest `low` and the smallest `high` with at most half of the error in
 /// `P(B < low)` and in `P(B >= high)`, for `B` binomial.
-fn ranks(n: u32, p: f64, level: f64) -> Option<(usize, usize)> {
+fn interval_ranks(n: u32, p: f64, level: f64) -> Option<(usize, usize)> {
     let chances = binomial::probabilities(n, p);
     let tail = 0.5 * (1.0 - level);
     let low = entries_within(chances.iter(), tail);
@@ -84,9 +84,9 @@ mod tests {
     #[test]
     fn an_outer_quantile_needs_many_values() {
         // The largest of n lies above the 95 % quantile with probability 1 - .95^n: 72 values for 97.5 %.
-        assert_eq!(ranks(71, 0.95, 0.95), None);
-        assert_eq!(ranks(73, 0.95, 0.95).map(|(_, high)| high), Some(73));
-        assert_eq!(ranks(0, 0.5, 0.95), None);
+        assert_eq!(interval_ranks(71, 0.95, 0.95), None);
+        assert_eq!(interval_ranks(73, 0.95, 0.95).map(|(_, high)| high), Some(73));
+        assert_eq!(interval_ranks(0, 0.5, 0.95), None);
         assert_eq!(quantile_interval(&[], 0.5, 0.95), None);
     }
 }

@@ -12,14 +12,14 @@ use crate::math;
 /// every step goes up and none overshoots.
 pub fn student_quantile(level: f64, freedom: f64) -> f64 {
     thread_local! { static QUANTILES: Memo<(u64, u64), f64> = const { Memo::new() } }
-    QUANTILES.with(|memo| memo.of((level.to_bits(), freedom.to_bits()), || solved(level, freedom)))
+    QUANTILES.with(|memo| memo.of((level.to_bits(), freedom.to_bits()), || solve_critical_value(level, freedom)))
 }
 
-fn solved(level: f64, freedom: f64) -> f64 {
-    const ENOUGH: usize = 200;
+fn solve_critical_value(level: f64, freedom: f64) -> f64 {
+    const MAX_ITERATIONS: usize = 200;
     let mut t = math::normal_quantile(0.5 + 0.5 * level);
-    for _ in 0..ENOUGH {
-        let step = (level - within(t, freedom)) / density_of_size(t, freedom);
+    for _ in 0..MAX_ITERATIONS {
+        let step = (level - central_probability(t, freedom)) / absolute_value_density(t, freedom);
         t += step;
         if step <= 1e-15 * t {
             break;
@@ -43,12 +43,12 @@ pub fn f_tail(ratio: f64, [above, below]: [f64; 2]) -> f64 {
 }
 
 /// The probability that a Student variate stays within `t` of 0.
-fn within(t: f64, freedom: f64) -> f64 {
+fn central_probability(t: f64, freedom: f64) -> f64 {
     incomplete_beta(t * t / (freedom + t * t), 0.5, 0.5 * freedom)
 }
 
 /// The density of the size of a Student variate at `t`.
-fn density_of_size(t: f64, freedom: f64) -> f64 {
+fn absolute_value_density(t: f64, freedom: f64) -> f64 {
     let ln_constant = math::ln_gamma(0.5 * (freedom + 1.0)) - math::ln_gamma(0.5 * freedom);
     let ln_shape = -0.5 * (freedom + 1.0) * math::ln_1p(t * t / freedom);
     2.0 * math::exp(ln_constant + ln_shape) / math::sqrt(std::f64::consts::PI * freedom)
@@ -75,11 +75,11 @@ fn incomplete_beta_below_mean(x: f64, a: f64, b: f64) -> f64 {
 
 /// `1 + d1/(1 + d2/(1 + ...))` of DLMF 8.17.22.
 fn continued_fraction(x: f64, a: f64, b: f64) -> f64 {
-    const ENOUGH: u32 = 100_000;
+    const MAX_ITERATIONS: u32 = 100_000;
     const TINY: f64 = 1e-300;
     let away_from_zero = |value: f64| if value.abs() < TINY { TINY } else { value };
     let (mut fraction, mut upper, mut lower) = (1.0, 1.0, 0.0);
-    for k in 1..ENOUGH {
+    for k in 1..MAX_ITERATIONS {
         let m = f64::from(k / 2);
         let d = if k % 2 == 0 {
             m * (b - m) * x / ((a + 2.0 * m - 1.0) * (a + 2.0 * m))

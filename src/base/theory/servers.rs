@@ -19,7 +19,7 @@ pub struct Queue {
 }
 
 impl Queue {
-    fn of(rate: f64, waits: f64, wait: f64, service: f64) -> Queue {
+    fn from_mean_wait(rate: f64, waits: f64, wait: f64, service: f64) -> Queue {
         let time = wait + service;
         Queue { waits, wait, time, queue: rate * wait, in_system: rate * time }
     }
@@ -38,7 +38,7 @@ pub fn exponential(rate: f64, service_rate: f64, servers: u32) -> Option<Queue> 
     let blocked = (1..=servers).fold(1.0, |blocked, n| offered * blocked / (f64::from(n) + offered * blocked));
     let waits = blocked / (1.0 - load * (1.0 - blocked));
     let wait = waits / (f64::from(servers) * service_rate - rate);
-    Some(Queue::of(rate, waits, wait, 1.0 / service_rate))
+    Some(Queue::from_mean_wait(rate, waits, wait, 1.0 / service_rate))
 }
 
 /// Poisson arrivals, one server, the same time for each; `None` where more comes than can be served.
@@ -47,7 +47,7 @@ pub fn exponential(rate: f64, service_rate: f64, servers: u32) -> Option<Queue> 
 /// Pollaczek and Khinchine: `rho / (2 mu (1 - rho))`.
 pub fn fixed(rate: f64, service: f64) -> Option<Queue> {
     let load = rate * service;
-    (load < 1.0).then(|| Queue::of(rate, load, load * service / (2.0 * (1.0 - load)), service))
+    (load < 1.0).then(|| Queue::from_mean_wait(rate, load, load * service / (2.0 * (1.0 - load)), service))
 }
 
 #[cfg(test)]

@@ -111,7 +111,7 @@ pub fn ratio_of(text: &str) -> Option<Ratio> {
 }
 
 /// Places after the point of a decimal number that count; a sampled share may have more.
-const PLACES: usize = 18;
+const DECIMAL_PLACES: usize = 18;
 
 /// The exact value of a decimal number of at least 0, to its 18th place after the point.
 pub(super) fn decimal(text: &str) -> Option<Ratio> {
@@ -120,7 +120,7 @@ pub(super) fn decimal(text: &str) -> Option<Ratio> {
     if whole.is_empty() || !digits(whole) || !digits(fraction) {
         return None;
     }
-    let fraction = &fraction[..fraction.len().min(PLACES)];
+    let fraction = &fraction[..fraction.len().min(DECIMAL_PLACES)];
     let den = 10_u64.checked_pow(u32::try_from(fraction.len()).ok()?)?;
     Ratio::new(format!("{whole}{fraction}").parse().ok()?, den)
 }

@@ -9,7 +9,7 @@ use serde_json::Value;
 
 /// Optimistic review: each member objects within the window with its own probability.
 pub fn optimistic(given: &Input, answer: &Value, plan: Plan) -> Observations {
-    let (weights, chances) = (given.get("weights")?.wholes()?, given.get("p_veto")?.each(Input::chance)?);
+    let (weights, chances) = (given.get("weights")?.wholes()?, given.get("p_veto")?.each(Input::probability)?);
     let ppm = given.get("min_veto_ratio_ppm")?.whole()?;
     let Some(window) = whole_days(given.get("window")?.amount()?) else { return Ok(None) };
     if ppm == 0 || ppm > 1_000_000 || weights.iter().sum::<u64>() == 0 {
@@ -32,8 +32,8 @@ optimistic = {{ body = "board", window = "{window} days", weight = "tokens", obj
 }
 
 /// A vote of a week with a quorum as the scenario writes it, where everybody says yes with a probability of its own.
-fn vote(given: &Input, says_yes: &[f64], quorum: &str, plan: Plan) -> Result<Frequency, VectorError> {
-    let (weights, turnout) = (given.get("weights")?.wholes()?, given.get("turnout")?.each(Input::chance)?);
+fn simulate_vote(given: &Input, says_yes: &[f64], quorum: &str, plan: Plan) -> Result<Frequency, VectorError> {
+    let (weights, turnout) = (given.get("weights")?.wholes()?, given.get("turnout")?.each(Input::probability)?);
     let members: Vec<Member> = weights
         .iter()
         .zip(&turnout)
@@ -52,7 +52,7 @@ vote = {{ body = "voters", period = "7 days", weight = "tokens", quorum = {quoru
 
 /// An active vote under its three quorums.
 pub fn active(given: &Input, answer: &Value, plan: Plan) -> Observations {
-    let (weights, yes) = (given.get("weights")?.wholes()?, given.get("p_yes")?.each(Input::chance)?);
+    let (weights, yes) = (given.get("weights")?.wholes()?, given.get("p_yes")?.each(Input::probability)?);
     let share = given.get("quorum_fraction")?.exact()?;
     let total = weights.iter().sum();
     let (floor, ceil) = (share.floor_of(total), share.ceil_of(total));
@@ -66,7 +66,7 @@ pub fn active(given: &Input, answer: &Value, plan: Plan) -> Observations {
     ];
     let mut observed = Vec::new();
     for (key, quorum) in quorums {
-        let seen = vote(given, &yes, &quorum, plan)?;
+        let seen = simulate_vote(given, &yes, &quorum, plan)?;
         observed.push(seen.rate(answer, key, seen.passed));
     }
     Ok(Some(observed))
@@ -80,13 +80,13 @@ pub fn quorum(given: &Input, answer: &Value, plan: Plan) -> Observations {
         return Ok(None);
     }
     let everybody = vec![1.0; given.get("weights")?.wholes()?.len()];
-    let seen = vote(given, &everybody, &format!("{{ participation_weight = {needed} }}"), plan)?;
+    let seen = simulate_vote(given, &everybody, &format!("{{ participation_weight = {needed} }}"), plan)?;
     Ok(Some(vec![seen.rate(answer, "p_quorum", seen.passed)]))
 }
 
 /// A jury of equals, all of whom vote.
 pub fn jury(given: &Input, answer: &Value, plan: Plan) -> Observations {
-    let (n, right) = (given.get("n")?.count()?, given.get("p")?.chance()?);
+    let (n, right) = (given.get("n")?.count()?, given.get("p")?.probability()?);
     if n == 0 || n > 200 {
         return Ok(None);
     }
@@ -102,19 +102,19 @@ vote = { body = "jury", period = "2 days", quorum = "none", majority = "half" }
 /// A review that may stop a proposal, after which another body decides, or it comes back.
 pub fn escalated(given: &Input, answer: &Value, plan: Plan) -> Observations {
     let (window, second) = (given.get("window")?.amount()?, given.get("second_stage")?.amount()?);
-    let passes = given.optional("p_second_pass", Input::chance)?;
+    let passes = given.optional("p_second_pass", Input::probability)?;
     let Some(lengths) = whole_days(window).zip(whole_days(second)) else { return Ok(None) };
     match (given.get("mode")?.text()?, passes) {
-        ("convert", Some(passes)) => converted(given, answer, plan, lengths, passes),
-        ("resubmit", _) => resubmitted(given, answer, plan, lengths),
+        ("convert", Some(passes)) => simulate_conversion(given, answer, plan, lengths, passes),
+        ("resubmit", _) => simulate_resubmission(given, answer, plan, lengths),
         _ => Ok(None),
     }
 }
 
 /// A discussion and another try: a member who always objects comes to each meeting with the probability of a veto, and there is
 /// one meeting in every window. What is open at one meeting shares its attendance, so runs are the independent observations.
-fn resubmitted(given: &Input, answer: &Value, plan: Plan, (window, second): (u32, u32)) -> Observations {
-    let veto = given.get("p_veto")?.chance()?;
+fn simulate_resubmission(given: &Input, answer: &Value, plan: Plan, (window, second): (u32, u32)) -> Observations {
+    let veto = given.get("p_veto")?.probability()?;
     // So many tries that one in a million is not through after them.
     let Some(tries) = (1..=40).find(|tries| math::pow(veto, f64::from(*tries)) < 1e-6) else { return Ok(None) };
     let longest = tries * (window + second);
@@ -139,7 +139,7 @@ on_block = {{ revise = {{ at_most = 200, takes = "{second} days" }} }}
 }
 
 /// A review by one who may stop a proposal, after which another decides.
-fn converted(given: &Input, answer: &Value, plan: Plan, (window, second): (u32, u32), passes: f64) -> Observations {
+fn simulate_conversion(given: &Input, answer: &Value, plan: Plan, (window, second): (u32, u32), passes: f64) -> Observations {
     let h = merit(passes);
     let alone = |theta| [Member { tokens: 1, attention: ALL, theta }];
     let route = format!(
@@ -154,7 +154,7 @@ only = "escalated"
 vote = {{ body = "court", period = "{second} days", quorum = "none", majority = "half" }}
 "#
     );
-    let bodies = body("review", &alone(theta(given.get("p_veto")?.chance()?, h))) + &body("court", &alone(0.0));
+    let bodies = body("review", &alone(theta(given.get("p_veto")?.probability()?, h))) + &body("court", &alone(0.0));
     let longest = window + second + 1;
     let seen = watch(given, &Stream::daily(plan, DAYS + longest, h).with(&(bodies + &route)), longest, plan)?;
     Ok(Some(vec![
@@ -170,7 +170,7 @@ vote = {{ body = "court", period = "{second} days", quorum = "none", majority = 
 pub fn bounded_attention(given: &Input, answer: &Value, plan: Plan) -> Observations {
     let count = |key: &str| given.get(key)?.count();
     let (reviewers, capacity, open) = (count("reviewers")?, count("capacity")?, count("open_items")?);
-    let (detects, needed) = (given.get("detect")?.chance()?, count("vetoes_needed")?);
+    let (detects, needed) = (given.get("detect")?.probability()?, count("vetoes_needed")?);
     if reviewers == 0 || reviewers > 200 || needed == 0 || capacity == 0 || open == 0 {
         return Ok(None);
     }

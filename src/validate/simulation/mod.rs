@@ -187,7 +187,7 @@ mod tests {
     #[track_caller]
     fn check(run: Run, inputs: &Value, answer: &Value) {
         let lived = |answer: &Value| {
-            let observed = Input::some_of("test", inputs, |given| run(given, answer, Plan::USUAL));
+            let observed = Input::read_partially("test", inputs, |given| run(given, answer, Plan::USUAL));
             observed.unwrap_or_else(|error| panic!("{error}")).expect("it can be lived through")
         };
         let right = lived(answer);
@@ -230,7 +230,7 @@ mod tests {
         let nobody = json!({ "weights": [], "turnout": [], "p_yes": [], "quorum_fraction": "1/2" });
         let hardly = json!({ "window": 7, "second_stage": 7, "p_veto": 0.99, "p_second_pass": null, "mode": "resubmit" });
         for (run, inputs) in [(active as Run, nobody), (escalated, hardly)] {
-            assert_eq!(Input::some_of("test", &inputs, |given| run(given, &json!({}), Plan::USUAL)), Ok(None));
+            assert_eq!(Input::read_partially("test", &inputs, |given| run(given, &json!({}), Plan::USUAL)), Ok(None));
         }
     }
 }

@@ -8,12 +8,12 @@ use folkmoot_base::math;
 use serde_json::Value;
 
 /// Proposals in a day, service or period below which too few come in all runs together to tell a mean.
-const SELDOM: f64 = 0.01;
+const MIN_ARRIVAL_RATE: f64 = 0.01;
 
 /// A window of review for all that comes, nobody to object.
 pub fn review_window(given: &Input, answer: &Value, plan: Plan) -> Observations {
     let rate = given.get("arrival_rate")?.amount()?;
-    let Some(window) = whole_days(given.get("window")?.amount()?).filter(|_| (SELDOM..=20.0).contains(&rate)) else {
+    let Some(window) = whole_days(given.get("window")?.amount()?).filter(|_| (MIN_ARRIVAL_RATE..=20.0).contains(&rate)) else {
         return Ok(None);
     };
     let route = format!(
@@ -39,7 +39,7 @@ timelock = {{ delay = "{window} days" }}
 pub fn periodic_meeting(given: &Input, answer: &Value, plan: Plan) -> Observations {
     const HOURS: u32 = 24;
     let rate = given.get("arrival_rate")?.amount()?;
-    let Some(period) = whole_days(given.get("period")?.amount()?).filter(|_| (SELDOM..=20.0).contains(&rate)) else {
+    let Some(period) = whole_days(given.get("period")?.amount()?).filter(|_| (MIN_ARRIVAL_RATE..=20.0).contains(&rate)) else {
         return Ok(None);
     };
     let clerk = [Member { tokens: 1, attention: ALL, theta: 0.0 }];
@@ -62,36 +62,36 @@ vote = {{ body = "board", quorum = "none", majority = "half" }}
 
 /// Ticks of an hour that a period or a mean service is scaled to: half a tick, which the grid may add or take, is then a quarter of a
 /// hundredth.
-const UNIT: u32 = 200;
+const TICKS_PER_PERIOD: u32 = 200;
 
 /// Meetings that deal with so many each: the time that all take.
 pub fn slotted_capacity(given: &Input, answer: &Value, plan: Plan) -> Observations {
     let (rate, slots) = (given.get("arrival_rate")?.amount()?, given.get("capacity_per_meeting")?.count()?);
     let period = given.get("period")?.amount()?;
-    if slots == 0 || rate * period < SELDOM || rate * period >= 0.9 * f64::from(slots) || rate * period > 20.0 {
+    if slots == 0 || rate * period < MIN_ARRIVAL_RATE || rate * period >= 0.9 * f64::from(slots) || rate * period > 20.0 {
         return Ok(None);
     }
     let clerk = [Member { tokens: 1, attention: ALL, theta: 0.0 }];
     let route = format!(
         r#"
-meets = {{ every = "{UNIT} hours", slots = {slots}, attendance = 1 }}
+meets = {{ every = "{TICKS_PER_PERIOD} hours", slots = {slots}, attendance = 1 }}
 [[decisions.operational.route]]
 vote = {{ body = "board", quorum = "none", majority = "half" }}
 "#
     );
-    let seen = long_run(given, plan, (rate * period, slots), &(body("board", &clerk) + &route))?;
-    Ok(Some(vec![time(&seen, answer, "mean_latency", period)]))
+    let seen = simulate_long_run(given, plan, (rate * period, slots), &(body("board", &clerk) + &route))?;
+    Ok(Some(vec![latency_observation(&seen, answer, "mean_latency", period)]))
 }
 
 /// A body that deals with so many at a time, each of which takes an exponential time.
 pub fn mmc(given: &Input, answer: &Value, plan: Plan) -> Observations {
     let servers = given.get("servers")?.count()?;
     let load = given.get("arrival_rate")?.amount()? / given.get("service_rate")?.amount()?;
-    if servers == 0 || servers > 20 || load < SELDOM || load >= 0.9 * f64::from(servers) {
+    if servers == 0 || servers > 20 || load < MIN_ARRIVAL_RATE || load >= 0.9 * f64::from(servers) {
         return Ok(None);
     }
     // A clerk who reads everything alone, at a rate that takes `UNIT` ticks on average once rounded up to whole ticks.
-    let rate = -math::ln_1p(-1.0 / f64::from(UNIT)) * 24.0;
+    let rate = -math::ln_1p(-1.0 / f64::from(TICKS_PER_PERIOD)) * 24.0;
     let clerk = [Member { tokens: 1, attention: rate, theta: 0.0 }];
     let route = format!(
         r#"
@@ -100,32 +100,32 @@ at_a_time = {servers}
 executive = {{ body = "clerk" }}
 "#
     );
-    let seen = long_run(given, plan, (load, servers), &(body("clerk", &clerk) + &route))?;
+    let seen = simulate_long_run(given, plan, (load, servers), &(body("clerk", &clerk) + &route))?;
     let service = 1.0 / given.get("service_rate")?.amount()?;
-    Ok(Some(vec![time(&seen, answer, "mean_time", service), mean_of(answer, "mean_in_system", &seen.open)]))
+    Ok(Some(vec![latency_observation(&seen, answer, "mean_time", service), mean_of(answer, "mean_in_system", &seen.open)]))
 }
 
 /// A body that deals with one at a time, each of which takes the same time.
 pub fn md1(given: &Input, answer: &Value, plan: Plan) -> Observations {
     let service = given.get("service_time")?.amount()?;
     let load = given.get("arrival_rate")?.amount()? * service;
-    if !(SELDOM..0.9).contains(&load) {
+    if !(MIN_ARRIVAL_RATE..0.9).contains(&load) {
         return Ok(None);
     }
     let route = format!(
         r#"
 [[decisions.operational.route]]
 at_a_time = 1
-timelock = {{ delay = "{UNIT} hours" }}
+timelock = {{ delay = "{TICKS_PER_PERIOD} hours" }}
 "#
     );
-    let seen = long_run(given, plan, (load, 1), &route)?;
-    Ok(Some(vec![time(&seen, answer, "mean_time", service), mean_of(answer, "mean_in_system", &seen.open)]))
+    let seen = simulate_long_run(given, plan, (load, 1), &route)?;
+    Ok(Some(vec![latency_observation(&seen, answer, "mean_time", service), mean_of(answer, "mean_in_system", &seen.open)]))
 }
 
 /// The time that all took, where a period or a mean service is so long. Ticks are counted from their morning: one tick either way.
-fn time(seen: &Frequency, answer: &Value, key: &'static str, length: f64) -> Observation {
-    let unit = f64::from(UNIT) / length;
+fn latency_observation(seen: &Frequency, answer: &Value, key: &'static str, length: f64) -> Observation {
+    let unit = f64::from(TICKS_PER_PERIOD) / length;
     let time: Vec<f64> = seen.mean_latency.iter().map(|ticks| ticks / unit).collect();
     Observation { slack: 1.0 / unit, ..mean_of(answer, key, &time) }
 }
@@ -136,13 +136,13 @@ fn time(seen: &Frequency, answer: &Value, key: &'static str, length: f64) -> Obs
 /// takes long, and what is seen before is too little.
 ///
 /// * `load`: proposals that come in during one service or period; `places`: those that are dealt with in it.
-fn long_run(given: &Input, plan: Plan, (load, places): (f64, u32), rest: &str) -> Result<Frequency, VectorError> {
+fn simulate_long_run(given: &Input, plan: Plan, (load, places): (f64, u32), rest: &str) -> Result<Frequency, VectorError> {
     const UNITS: u32 = 600;
     let forgets = math::sqrt(f64::from(places)) - math::sqrt(load);
     let fills = (2.0 / (forgets * forgets)).ceil().max(30.0) as u32;
-    let hours = UNIT * (UNITS + 2 * fills);
+    let hours = TICKS_PER_PERIOD * (UNITS + 2 * fills);
     let days = hours.div_ceil(24);
-    let stream = Stream { rate: 24.0 * load / f64::from(UNIT), tick: "1 hour", ..Stream::daily(plan, days, BEYOND) };
+    let stream = Stream { rate: 24.0 * load / f64::from(TICKS_PER_PERIOD), tick: "1 hour", ..Stream::daily(plan, days, BEYOND) };
     let some = Plan { replicates: plan.replicates.div_ceil(4), ..plan };
-    watch(given, &stream.with(rest), UNIT * fills, some)
+    watch(given, &stream.with(rest), TICKS_PER_PERIOD * fills, some)
 }

@@ -8,7 +8,7 @@ use folkmoot_base::math;
 use std::slice;
 
 /// People as closed forms take them: they look at nothing more closely, suspect nobody, tell nothing, err each for itself and do not react.
-const NEUTRAL: &str = "vigilance = { materiality = 1, suspicion = 0, candour = 0, shared_error = 0, reaction = 0 }";
+const NEUTRAL_BEHAVIOUR: &str = "vigilance = { materiality = 1, suspicion = 0, candour = 0, shared_error = 0, reaction = 0 }";
 
 /// Days in which proposals that count are made, and half a proposal a day.
 pub(super) const DAYS: u32 = 200;
@@ -37,7 +37,7 @@ impl Stream {
             r#"
 schema = 1
 question = "Does the engine agree with the closed form?"
-{NEUTRAL}
+{NEUTRAL_BEHAVIOUR}
 exit = {{ takes = "nothing", lock_up = "10_080 days" }}
 horizon = "{days} days"
 tick = "{tick}"
@@ -79,28 +79,30 @@ pub(super) struct Member {
 
 /// A body of members who judge with an error of their own and nothing else.
 pub(super) fn body(name: &str, members: &[Member]) -> String {
-    group(&format!("of_{name}"), name, members, 0.0) + &seated(name)
+    group_table(&format!("of_{name}"), name, members, 0.0) + &body_table(name)
 }
 
 /// The same of members each of whom is inclined by so much more than the merit tells, as a difference of merit: a group for each.
 pub(super) fn body_of_unlike(name: &str, members: &[Member], inclined: &[f64]) -> String {
     let alike = inclined.windows(2).all(|pair| (pair[0] - pair[1]).abs() < 1e-12);
     let groups: String = match inclined.first() {
-        Some(inclined) if alike => group(&format!("of_{name}"), name, members, *inclined),
+        Some(inclined) if alike => group_table(&format!("of_{name}"), name, members, *inclined),
         _ => {
             let each = members.iter().zip(inclined).enumerate();
-            each.map(|(idx, (member, inclined))| group(&format!("of_{name}_{idx}"), name, slice::from_ref(member), *inclined))
-                .collect()
+            each.map(|(idx, (member, inclined))| {
+                group_table(&format!("of_{name}_{idx}"), name, slice::from_ref(member), *inclined)
+            })
+            .collect()
         }
     };
-    groups + &seated(name)
+    groups + &body_table(name)
 }
 
-fn seated(name: &str) -> String {
+fn body_table(name: &str) -> String {
     format!("[bodies.{name}]\nkind = \"community\"\n")
 }
 
-fn group(group: &str, body: &str, members: &[Member], inclined: f64) -> String {
+fn group_table(group: &str, body: &str, members: &[Member], inclined: f64) -> String {
     let rows = members.iter().enumerate().map(|(idx, member)| {
         let Member { tokens, attention, theta } = member;
         format!("{{ name = \"m{idx}\", tokens = {tokens}, attention = {attention}, theta = {theta} }}")

@@ -8,7 +8,7 @@
 //! Bolus, "Power indices of simple games and vector-weighted majority games by means of binary decision diagrams" (2011); Owen,
 //! "Multilinear Extensions of Games" (1972).
 
-use super::stage_outcome::Lot;
+use super::stage_outcome::PanelDraw;
 use super::{Compound, Indices, PowerTable};
 use crate::math;
 use crate::power::{Estimate, Method};
@@ -84,8 +84,8 @@ impl Compound {
             let mut firsts: [Option<Vec<Side>>; 4] = Default::default();
             for tally in tallies.chunks_exact_mut(left.len()) {
                 hurdle.counters.clone().for_each(|at| utmost[at] = tally[at] + left[at]);
-                let ending = hurdle.ending(tally, Lot::Worst);
-                if ending == hurdle.ending(&utmost, Lot::Best) {
+                let ending = hurdle.ending(tally, PanelDraw::Worst);
+                if ending == hurdle.ending(&utmost, PanelDraw::Best) {
                     let own = &mut tally[hurdle.counters.clone()];
                     let first = firsts[ending.map_or(3, |ending| ending as usize)].get_or_insert_with(|| own.to_vec());
                     own.copy_from_slice(first);
@@ -113,8 +113,8 @@ impl Bdd {
                 return None;
             }
             let mut children = tallies.repeat(2);
-            children.chunks_exact_mut(len).skip(width).for_each(|tally| game.shift(tally, player, true));
-            game.shift(&mut left, player, false);
+            children.chunks_exact_mut(len).skip(width).for_each(|tally| game.update_tally(tally, player, true));
+            game.update_tally(&mut left, player, false);
             game.settle(player, &mut children, &left);
             let mut sorted: Vec<(&[Side], usize)> = children.chunks_exact(len).zip(0..).collect();
             sorted.sort_by_key(|(tally, _)| *tally);
@@ -126,7 +126,7 @@ impl Bdd {
             }
             layers.push((player, edges));
         }
-        Some(Bdd { layers, leaves: tallies.chunks_exact(len).map(|tally| game.chance(tally, Lot::Fair)).collect() })
+        Some(Bdd { layers, leaves: tallies.chunks_exact(len).map(|tally| game.chance(tally, PanelDraw::Fair)).collect() })
     }
 
     /// Where each player joins with its probability: the mean of the leaves, and by how much each player changes it.

@@ -26,7 +26,7 @@ use crate::rules::route::{advance, begin};
 use crate::rules::{Route, Side, Step};
 use crate::units::{Money, PartyId, StageId};
 use serde::Serialize;
-use stage_outcome::{Hurdle, Lot};
+use stage_outcome::{Hurdle, PanelDraw};
 use std::collections::BTreeMap;
 
 /// The game of a route for proposals of one cost.
@@ -38,13 +38,13 @@ pub struct Compound {
     /// In the order of their ids.
     parties: Vec<PartyId>,
     /// By player.
-    votes: Vec<Say>,
+    votes: Vec<TallyContribution>,
     /// The tally of all players. A tally has a counter for each stage, or for each group in a stage that counts groups.
     all: Vec<Side>,
 }
 
 /// What a player adds to which counters of a tally.
-type Say = Vec<(usize, Side)>;
+type TallyContribution = Vec<(usize, Side)>;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Successor {
@@ -82,19 +82,19 @@ pub struct PowerTable {
 }
 
 /// A game while its route is walked.
-struct Layup<'r> {
+struct CompoundBuilder<'r> {
     route: &'r Route,
     cost: Money,
     assembly: &'r mut dyn FnMut(StageId) -> Assembly,
     /// By stage, once it is entered.
     entered: Vec<Option<Successor>>,
     hurdles: Vec<(Hurdle, [Successor; 3])>,
-    votes: BTreeMap<PartyId, Say>,
+    votes: BTreeMap<PartyId, TallyContribution>,
     n_counters: usize,
 }
 
-impl Layup<'_> {
-    fn follow(&mut self, step: Step) -> Result<Successor, &'static str> {
+impl CompoundBuilder<'_> {
+    fn add_step(&mut self, step: Step) -> Result<Successor, &'static str> {
         let stage = match step {
             Step::Enter(stage) | Step::Escalate(stage) => stage,
             Step::Passed => return Ok(Successor::Success),
@@ -110,7 +110,7 @@ impl Layup<'_> {
         self.n_counters = hurdle.counters.end;
         let mut next = [Successor::Failure; 3];
         for ending in hurdle.endings.iter().flatten() {
-            next[*ending as usize] = self.follow(advance(self.route, stage, *ending, self.cost, u8::MAX))?;
+            next[*ending as usize] = self.add_step(advance(self.route, stage, *ending, self.cost, u8::MAX))?;
         }
         self.hurdles.push((hurdle, next));
         Ok(*self.entered[stage.idx()].insert(Successor::Hurdle(self.hurdles.len() - 1)))
@@ -126,8 +126,9 @@ impl Compound {
     /// Why there is no game, as a clause: a rule on the way is none, or the outcome depends on nobody.
     pub fn of(route: &Route, cost: Money, assembly: &mut dyn FnMut(StageId) -> Assembly) -> Result<Compound, &'static str> {
         let entered = vec![None; route.len()];
-        let mut layup = Layup { route, cost, assembly, entered, hurdles: Vec::new(), votes: BTreeMap::new(), n_counters: 0 };
-        let start = layup.follow(begin(route, cost))?;
+        let mut layup =
+            CompoundBuilder { route, cost, assembly, entered, hurdles: Vec::new(), votes: BTreeMap::new(), n_counters: 0 };
+        let start = layup.add_step(begin(route, cost))?;
         let (parties, votes) = layup.votes.into_iter().unzip();
         let mut game = Compound { hurdles: layup.hurdles, start, parties, votes, all: vec![Side::default(); layup.n_counters] };
         game.all = game.tally(0..game.parties.len());
@@ -181,12 +182,12 @@ impl Compound {
 
     fn tally(&self, players: impl IntoIterator<Item = usize>) -> Vec<Side> {
         let mut tally = vec![Side::default(); self.all.len()];
-        players.into_iter().for_each(|player| self.shift(&mut tally, player, true));
+        players.into_iter().for_each(|player| self.update_tally(&mut tally, player, true));
         tally
     }
 
     /// A player joins a tally, or leaves it.
-    fn shift(&self, tally: &mut [Side], player: usize, joins: bool) {
+    fn update_tally(&self, tally: &mut [Side], player: usize, joins: bool) {
         for &(counter, vote) in &self.votes[player] {
             tally[counter] = if joins { tally[counter] + vote } else { tally[counter] - vote };
         }
@@ -195,13 +196,13 @@ impl Compound {
     /// Whether those of a tally are sure to have their way.
     fn succeeds(&self, acts: Acts, tally: &[Side]) -> bool {
         match acts {
-            Acts::Carry => self.chance(tally, Lot::Worst) > 0.5,
-            Acts::Stop => self.chance(&minus(&self.all, tally), Lot::Best) < 0.5,
+            Acts::Carry => self.chance(tally, PanelDraw::Worst) > 0.5,
+            Acts::Stop => self.chance(&subtract_tallies(&self.all, tally), PanelDraw::Best) < 0.5,
         }
     }
 
     /// The probability that those of a tally carry.
-    fn chance(&self, tally: &[Side], lot: Lot) -> f64 {
+    fn chance(&self, tally: &[Side], lot: PanelDraw) -> f64 {
         let from = |next: Successor, known: &[f64]| match next {
             Successor::Success => 1.0,
             Successor::Failure => 0.0,
@@ -215,10 +216,10 @@ impl Compound {
     }
 }
 
-fn plus(tally: &[Side], more: &[Side]) -> Vec<Side> {
+fn add_tallies(tally: &[Side], more: &[Side]) -> Vec<Side> {
     tally.iter().zip(more).map(|(some, more)| *some + *more).collect()
 }
 
-fn minus(tally: &[Side], part: &[Side]) -> Vec<Side> {
+fn subtract_tallies(tally: &[Side], part: &[Side]) -> Vec<Side> {
     tally.iter().zip(part).map(|(all, part)| *all - *part).collect()
 }

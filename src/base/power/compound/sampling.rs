@@ -1,8 +1,8 @@
 //! Sampled power indices of a compound game, from random coalitions and orders, with 95 % intervals. Equivalent members of a
 //! group are pooled, so they get equal indices; a group has its own interval.
 
-use super::stage_outcome::Lot;
-use super::{Compound, Indices, PowerTable, minus, plus};
+use super::stage_outcome::PanelDraw;
+use super::{Compound, Indices, PowerTable, add_tallies, subtract_tallies};
 use crate::dice::Stream;
 use crate::math;
 use crate::power::sampling::{Z, draws, wilson};
@@ -81,7 +81,7 @@ impl Compound {
         let mut wholes = vec![self.tally([]); group_of.iter().max().map_or(0, |last| last + 1)];
         for (class, player) in classes.iter().enumerate().flat_map(|(class, all)| all.iter().map(move |one| (class, *one))) {
             class_of[player] = class;
-            self.shift(&mut wholes[group_of[player]], player, true);
+            self.update_tally(&mut wholes[group_of[player]], player, true);
         }
         let questions: usize = self.hurdles.iter().map(|(hurdle, _)| hurdle.n_questions()).sum();
         let tallies = classes.len() + 2 * wholes.len() + group_of.len().ilog2() as usize;
@@ -94,10 +94,10 @@ impl Compound {
             let (mut heads, mut parts) = (vec![0; classes.len()], vec![self.tally([]); wholes.len()]);
             for &player in firsts.iter().filter(|_| stream.uniform() < 0.5) {
                 heads[class_of[player]] += 1;
-                self.shift(&mut parts[group_of[player]], player, true);
+                self.update_tally(&mut parts[group_of[player]], player, true);
             }
-            let mut tally = parts.iter().fold(self.tally([]), |sum, part| plus(&sum, part));
-            let chance = self.chance(&tally, Lot::Fair);
+            let mut tally = parts.iter().fold(self.tally([]), |sum, part| add_tallies(&sum, part));
+            let chance = self.chance(&tally, PanelDraw::Fair);
             act.add(chance, 1.0);
             let (mut by_class, mut by_group) = (Vec::with_capacity(classes.len()), vec![0.0; wholes.len()]);
             for ((class, heads), sums) in classes.iter().zip(heads).zip(&mut equals) {
@@ -105,9 +105,9 @@ impl Compound {
                     if n == 0 || at_stake <= 0.0 {
                         return 0.0;
                     }
-                    self.shift(&mut tally, class[0], joins);
-                    let change = (self.chance(&tally, Lot::Fair) - chance).abs();
-                    self.shift(&mut tally, class[0], !joins);
+                    self.update_tally(&mut tally, class[0], joins);
+                    let change = (self.chance(&tally, PanelDraw::Fair) - chance).abs();
+                    self.update_tally(&mut tally, class[0], !joins);
                     n as f64 * change
                 });
                 sums.add(chance, turns.map(|turns| turns / class.len() as f64));
@@ -115,8 +115,11 @@ impl Compound {
                 by_group[group_of[class[0]]] += turns[0] + turns[1];
             }
             for ((part, whole), sums) in parts.iter().zip(&wholes).zip(&mut groups) {
-                let others = minus(&tally, part);
-                sums.add(chance, [&others, &plus(&others, whole)].map(|tally| (self.chance(tally, Lot::Fair) - chance).abs()));
+                let others = subtract_tallies(&tally, part);
+                sums.add(
+                    chance,
+                    [&others, &add_tallies(&others, whole)].map(|tally| (self.chance(tally, PanelDraw::Fair) - chance).abs()),
+                );
             }
             let all: f64 = by_group.iter().sum();
             equals
@@ -142,8 +145,8 @@ impl Compound {
         let mut before = self.tally([]);
         while order.len() > 1 {
             let (early, late) = order.split_at(order.len() / 2);
-            let with = plus(&before, &self.tally(early.iter().copied()));
-            if self.chance(&with, Lot::Fair) > bar { order = early } else { (order, before) = (late, with) }
+            let with = add_tallies(&before, &self.tally(early.iter().copied()));
+            if self.chance(&with, PanelDraw::Fair) > bar { order = early } else { (order, before) = (late, with) }
         }
         order[0]
     }

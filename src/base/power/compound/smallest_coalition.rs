@@ -3,7 +3,7 @@
 //! Players stand in chains, in which each has at least the say of the next in every stage. Of a chain only the first so many are worth
 //! taking, so that a body of any size under one weighting is a single choice.
 
-use super::{Compound, minus, plus};
+use super::{Compound, add_tallies, subtract_tallies};
 use crate::power::Acts;
 use crate::rules::Side;
 use crate::rules::quorum::least;
@@ -47,10 +47,10 @@ impl Compound {
         });
         let mut tally = self.all.clone();
         players.retain(|player| {
-            self.shift(&mut tally, *player, false);
+            self.update_tally(&mut tally, *player, false);
             let is_needed = !self.succeeds(acts, &tally);
             if is_needed {
-                self.shift(&mut tally, *player, true);
+                self.update_tally(&mut tally, *player, true);
             }
             is_needed
         });
@@ -83,7 +83,7 @@ impl Compound {
                 chains.push(Chain { players: Vec::new(), tallies: vec![self.tally([])] });
             }
             let Chain { players, tallies } = &mut chains[at];
-            tallies.push(plus(&tallies[players.len()], &self.tally([player])));
+            tallies.push(add_tallies(&tallies[players.len()], &self.tally([player])));
             players.push(player);
         }
         chains.sort_by_key(|chain| chain.players.len());
@@ -114,12 +114,13 @@ impl<'g> BranchAndBound<'g> {
             self.best = self.taken.concat();
             return true;
         };
-        let left = minus(left, &tallies[players.len()]);
+        let left = subtract_tallies(left, &tallies[players.len()]);
         let so_far: usize = self.taken.iter().map(|some| some.len()).sum();
-        let needed = least(players.len() as u64, |n| self.may_succeed(&plus(tally, &tallies[n as usize]), &left, usize::MAX));
+        let needed =
+            least(players.len() as u64, |n| self.may_succeed(&add_tallies(tally, &tallies[n as usize]), &left, usize::MAX));
         for n in needed as usize..=players.len() {
             let Some(room) = self.best.len().checked_sub(so_far + n + 1) else { break };
-            let tally = plus(tally, &tallies[n]);
+            let tally = add_tallies(tally, &tallies[n]);
             self.branches += 1;
             self.taken.push(&players[..n]);
             if self.branches > MAX_BRANCHES || self.may_succeed(&tally, &left, room) && !self.branch(later, &tally, &left) {
@@ -136,6 +137,6 @@ impl<'g> BranchAndBound<'g> {
             let top = top[more.min(top.len() - 1)];
             Side { seats: top.seats.min(left.seats), weight: top.weight.min(left.weight) }
         });
-        self.game.succeeds(self.acts, &plus(tally, &most.collect::<Vec<Side>>()))
+        self.game.succeeds(self.acts, &add_tallies(tally, &most.collect::<Vec<Side>>()))
     }
 }

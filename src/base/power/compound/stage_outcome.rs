@@ -1,6 +1,6 @@
 //! The outcome of one stage of a compound game for a coalition. It calls the stage's rule, so no threshold is duplicated.
 
-use super::Say;
+use super::TallyContribution;
 use crate::math;
 use crate::power::Seat;
 use crate::rules::election::Election;
@@ -32,13 +32,13 @@ pub enum Seating {
 
 /// How the draw of a panel turns out for a coalition.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Lot {
+pub(super) enum PanelDraw {
     Worst,
     Fair,
     Best,
 }
 
-const UNLIKE: &str = "the seats are not alike, so that it depends on who comes to sit on them";
+const UNEQUAL_SEATS: &str = "the seats are not alike, so that it depends on who comes to sit on them";
 
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Hurdle {
@@ -60,7 +60,7 @@ impl Hurdle {
         stage: &Stage,
         assembly: &Assembly,
         first: usize,
-        votes: &mut BTreeMap<PartyId, Say>,
+        votes: &mut BTreeMap<PartyId, TallyContribution>,
     ) -> Result<Hurdle, &'static str> {
         let waits = stage.mechanism.asks() == Asks::Nothing;
         let counts_groups = !waits && stage.mechanism.play()? != Play::Seats;
@@ -77,17 +77,17 @@ impl Hurdle {
             n_players: 0,
             endings: Vec::new(),
         };
-        let [mut by_heads, mut by_weight] = hurdle.measures();
+        let [mut by_heads, mut by_weight] = hurdle.relevant_measures();
         let places = match &hurdle.seating {
             Seating::Own => None,
             Seating::Panel(size) => Some(*size),
-            Seating::Election(election, _) if stage.mechanism.is_alone() && election.seats > 1 => return Err(UNLIKE),
+            Seating::Election(election, _) if stage.mechanism.is_alone() && election.seats > 1 => return Err(UNEQUAL_SEATS),
             Seating::Election(election, _) => Some(election.seats),
         };
         if let Some(places) = places {
             let each = seats[0].1.weight;
             if hurdle.electorate.len() > 1 || by_weight && seats.iter().any(|(_, seat)| seat.weight != each) {
-                return Err(UNLIKE);
+                return Err(UNEQUAL_SEATS);
             }
             hurdle.electorate[0] = Side { seats: places, weight: Weight(each.0.saturating_mul(places.into())) };
             (by_heads, by_weight) = (true, false);
@@ -102,35 +102,36 @@ impl Hurdle {
             Seating::Election(_, electors) => electors.iter().for_each(|party| note(*party, 0, Weight(0))),
         }
         let is_even = seats.iter().all(|(_, seat)| seat.weight == seats[0].1.weight);
-        let all = sum(&hurdle.electorate);
+        let all = sum_sides(&hurdle.electorate);
         let steps = if by_weight && !is_even { all.weight.0 } else { all.seats.into() };
-        hurdle.endings = changes(steps, |step| hurdle.ending_with(step, steps)).into_iter().map(|(_, ending)| ending).collect();
+        hurdle.endings =
+            ending_breakpoints(steps, |step| hurdle.ending_with(step, steps)).into_iter().map(|(_, ending)| ending).collect();
         Ok(hurdle)
     }
 
     /// The probability that those of a tally carry from here on, given that after each ending.
-    pub fn chance(&self, tally: &[Side], lot: Lot, after: [f64; 3]) -> f64 {
+    pub fn chance(&self, tally: &[Side], lot: PanelDraw, after: [f64; 3]) -> f64 {
         // They may hold back, and have any ending that less support has.
         let best = |own: Option<Ending>| {
             let lesser = &self.endings[..self.endings.iter().position(|ending| *ending == own).unwrap_or(1)];
             lesser.iter().chain([&own]).flatten().map(|ending| after[*ending as usize]).fold(0.0, f64::max)
         };
-        let (Seating::Panel(size), Lot::Fair) = (&self.seating, lot) else { return best(self.ending(tally, lot)) };
+        let (Seating::Panel(size), PanelDraw::Fair) = (&self.seating, lot) else { return best(self.ending(tally, lot)) };
         let heads = tally[self.counters.start].seats;
         let (fewest, most) = (size.saturating_sub(self.n_players - heads), heads.min(*size));
         let ways = |drawn: u32| ln_choose(heads, drawn) + ln_choose(self.n_players - heads, size - drawn);
-        let (floor, panels) = (best(self.ending(tally, Lot::Worst)), ln_choose(self.n_players, *size));
+        let (floor, panels) = (best(self.ending(tally, PanelDraw::Worst)), ln_choose(self.n_players, *size));
         let gain = |drawn: u32| best(self.ending_with(drawn.into(), (*size).into())) - floor;
         (floor + (fewest + 1..=most).map(|drawn| gain(drawn) * math::exp(ways(drawn) - panels)).sum::<f64>()).min(1.0)
     }
 
     /// How it ends with the full support of those of a tally; a panel is the best for them, or else the worst.
-    pub fn ending(&self, tally: &[Side], lot: Lot) -> Option<Ending> {
+    pub fn ending(&self, tally: &[Side], lot: PanelDraw) -> Option<Ending> {
         let own = &tally[self.counters.clone()];
         let (heads, others) = (own[0].seats, self.n_players - own[0].seats);
         let (seats, of) = match &self.seating {
-            Seating::Own => return self.ask(own),
-            Seating::Panel(size) if lot == Lot::Best => (heads.min(*size), *size),
+            Seating::Own => return self.ending_for_support(own),
+            Seating::Panel(size) if lot == PanelDraw::Best => (heads.min(*size), *size),
             Seating::Panel(size) => (size.saturating_sub(others), *size),
             Seating::Election(election, _) => (election.seats_won(heads, others), election.seats),
         };
@@ -146,20 +147,20 @@ impl Hurdle {
     fn ending_with(&self, part: u64, whole: u64) -> Option<Ending> {
         let share = |all: u64| (u128::from(all) * u128::from(part) / u128::from(whole.max(1))) as u64;
         let side = |all: &Side| Side { seats: share(all.seats.into()) as u32, weight: Weight(share(all.weight.0)) };
-        self.ask(&self.electorate.iter().map(side).collect::<Vec<Side>>())
+        self.ending_for_support(&self.electorate.iter().map(side).collect::<Vec<Side>>())
     }
 
     /// Whether heads matter to the rule, and whether weight does: coalitions that differ in nothing else are counted as one.
-    fn measures(&self) -> [bool; 2] {
+    fn relevant_measures(&self) -> [bool; 2] {
         let [all] = self.electorate[..] else { return [true; 2] };
-        let ask = |seats: u64, weight: u64| self.ask(&[Side { seats: seats as u32, weight: Weight(weight) }]);
-        let by_weight = |seats: u64| changes(all.weight.0, |weight| ask(seats, weight));
-        let by_heads = |weight: u64| changes(all.seats.into(), |seats| ask(seats, weight));
+        let ask = |seats: u64, weight: u64| self.ending_for_support(&[Side { seats: seats as u32, weight: Weight(weight) }]);
+        let by_weight = |seats: u64| ending_breakpoints(all.weight.0, |weight| ask(seats, weight));
+        let by_heads = |weight: u64| ending_breakpoints(all.seats.into(), |seats| ask(seats, weight));
         [by_weight(0) != by_weight(all.seats.into()), by_heads(0) != by_heads(all.weight.0)]
     }
 
     /// The last word of the stage with these in favour, by counter, while all others refuse or object.
-    fn ask(&self, in_favour: &[Side]) -> Option<Ending> {
+    fn ending_for_support(&self, in_favour: &[Side]) -> Option<Ending> {
         let objects = matches!(self.stage.mechanism.asks(), Asks::Objection | Asks::Consent);
         let split = |electorate: Side, approvals: Side| {
             let (against, nobody) = (electorate - approvals, Side::default());
@@ -167,7 +168,7 @@ impl Hurdle {
             GroupFacts { electorate, objections, approvals, refusals }
         };
         let groups = self.electorate.iter().zip(in_favour).filter(|_| self.counts_groups).map(|(all, yes)| split(*all, *yes));
-        let whole = split(sum(&self.electorate), sum(in_favour));
+        let whole = split(sum_sides(&self.electorate), sum_sides(in_favour));
         self.stage.ending(&Facts {
             elapsed: self.stage.lapses_after.unwrap_or(Ticks(u32::MAX)),
             count: Count { yes: whole.approvals, no: whole.refusals, abstain: Side::default() },
@@ -180,7 +181,7 @@ impl Hurdle {
 }
 
 /// Where each ending begins, from 0 to `most`; none comes back once another has followed it.
-fn changes(most: u64, ending: impl Fn(u64) -> Option<Ending>) -> Vec<(u64, Option<Ending>)> {
+fn ending_breakpoints(most: u64, ending: impl Fn(u64) -> Option<Ending>) -> Vec<(u64, Option<Ending>)> {
     let following = |&(from, last): &(u64, Option<Ending>)| {
         let next = least(most, |step| step > from && ending(step) != last);
         (ending(next) != last).then(|| (next, ending(next)))
@@ -188,7 +189,7 @@ fn changes(most: u64, ending: impl Fn(u64) -> Option<Ending>) -> Vec<(u64, Optio
     std::iter::successors(Some((0, ending(0))), following).collect()
 }
 
-fn sum(sides: &[Side]) -> Side {
+fn sum_sides(sides: &[Side]) -> Side {
     sides.iter().fold(Side::default(), |sum, side| sum + *side)
 }
 

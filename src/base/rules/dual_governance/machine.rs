@@ -37,7 +37,7 @@ pub struct Machine {
 
 impl Machine {
     /// Rounds are counted up to here.
-    const MOST_ROUNDS: u64 = 255;
+    const MAX_ROUNDS: u64 = 255;
 
     /// In the normal state.
     pub fn new(config: Config) -> Machine {
@@ -89,7 +89,7 @@ impl Machine {
             State::Normal | State::VetoCooldown => self.round = 0,
             State::VetoSignalling if self.state == State::VetoSignallingDeactivation => self.reactivated = now,
             State::VetoSignalling => self.activated = now,
-            State::RageQuit => self.round = (self.round + 1).min(Self::MOST_ROUNDS),
+            State::RageQuit => self.round = (self.round + 1).min(Self::MAX_ROUNDS),
             State::VetoSignallingDeactivation => {}
         }
         (self.state, self.entered) = (next, now);

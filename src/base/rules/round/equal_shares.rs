@@ -14,7 +14,7 @@ struct Price {
 
 impl Price {
     /// Whether it takes less for what it gives: satisfaction is counted in money.
-    fn beats(&self, other: &Price) -> bool {
+    fn is_cheaper_than(&self, other: &Price) -> bool {
         let takes = |one: &Price, other: &Price| Wide::product([one.rest, other.weight, other.cost]);
         takes(self, other) < takes(other, self)
     }
@@ -56,7 +56,7 @@ fn cheapest(table: &mut Table) -> Option<usize> {
     for at in 0..table.requests.len() {
         if !table.passes[at]
             && let Some(price) = price(table, at)
-            && best.is_none_or(|(_, best)| price.beats(&best))
+            && best.is_none_or(|(_, best)| price.is_cheaper_than(&best))
         {
             best = Some((at, price));
         }

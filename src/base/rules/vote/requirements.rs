@@ -9,18 +9,18 @@ use crate::units::{Ratio, Weight};
 
 /// Finds a quorum or majority that even a unanimous vote cannot meet.
 pub fn find_unreachable(vote: &Vote, electors: &Electors) -> Vec<Defect> {
-    const NEVER: &str = "this quorum asks for more votes than all have together: nothing can pass";
-    const LESS: &str = "ask for less, or for a share: `quorum = { participation = \"20%\" }`";
+    const UNREACHABLE_QUORUM: &str = "this quorum asks for more votes than all have together: nothing can pass";
+    const LOWER_QUORUM_HINT: &str = "ask for less, or for a share: `quorum = { participation = \"20%\" }`";
     let mut found = Vec::new();
     let amount = if let Quorum::ForWeight(votes) | Quorum::ParticipationWeight(votes) = vote.quorum { Some(votes) } else { None };
     if amount.is_some_and(|votes| electors.votes.is_some_and(|all| all < votes)) {
-        found.push(Defect::new(Flaw::UnmetQuorum, "quorum", NEVER, LESS));
+        found.push(Defect::new(Flaw::UnmetQuorum, "quorum", UNREACHABLE_QUORUM, LOWER_QUORUM_HINT));
     }
     let Some(seats) = electors.seats.filter(|seats| *seats > 0) else { return found };
     let all = Side { seats, weight: Weight(u64::from(seats) * Weight::ONE.0) };
     let facts = Facts { count: Count { yes: all, ..Count::default() }, ..Facts::all_spoken(all) };
     if amount.is_none() && vote.quorum.counted() != QuorumBase::No && !vote.has_quorum(&facts) {
-        found.push(Defect::new(Flaw::UnmetQuorum, "quorum", NEVER, LESS));
+        found.push(Defect::new(Flaw::UnmetQuorum, "quorum", UNREACHABLE_QUORUM, LOWER_QUORUM_HINT));
     }
     if vote.majority.carries(&facts.count, all.weight) != Some(true) {
         let message = "this majority asks for more than everybody in favour: nothing can pass";

@@ -42,15 +42,15 @@ pub fn given(inputs: &[Input], outcomes: &[Cell], crossing: &Crossing, luck: Luc
     }
     let inputs: Vec<Input> = inputs.iter().map(|input| input.rows(&kept)).collect();
     let crossing = crossing.among(&kept);
-    let mut found = distances(&inputs, &order, &crossing, luck);
-    found.extend(correlations(&inputs, &outcome, &crossing, luck));
+    let mut found = pawn_estimates(&inputs, &order, &crossing, luck);
+    found.extend(correlation_estimates(&inputs, &outcome, &crossing, luck));
     found
 }
 
 /// Part of all studies in which an input without influence stays below the floor of each of the two measures.
-const BELOW: f64 = 1.0 - BY_CHANCE / 2.0;
+const NOISE_FLOOR_QUANTILE: f64 = 1.0 - BY_CHANCE / 2.0;
 
-fn distances(inputs: &[Input], order: &[Vec<usize>], crossing: &Crossing, luck: Luck) -> Vec<Estimate> {
+fn pawn_estimates(inputs: &[Input], order: &[Vec<usize>], crossing: &Crossing, luck: Luck) -> Vec<Estimate> {
     let n = order.iter().map(Vec::len).sum();
     let slices: Vec<Vec<usize>> = inputs.iter().map(Input::slices).collect();
     let all = |weights: &[f64]| slices.iter().map(|slices| pawn(order, slices, weights)).collect::<Vec<Option<f64>>>();
@@ -59,18 +59,18 @@ fn distances(inputs: &[Input], order: &[Vec<usize>], crossing: &Crossing, luck: 
         let dealt = |slices: &Vec<usize>| rows.iter().map(|&row| slices[row]).collect::<Vec<usize>>();
         slices.iter().map(|slices| pawn(order, &dealt(slices), &once(n))).collect()
     });
-    let floors = floors(&by_chance, BELOW);
+    let floors = floors(&by_chance, NOISE_FLOOR_QUANTILE);
     let mut found = Vec::new();
     for (input, ((value, spread), most)) in all(&once(n)).into_iter().zip(spread).zip(floors).enumerate() {
         let Some(value) = value else { continue };
         let interval = around(value, &spread, (0.0, 1.0)).filter(|_| n >= ROWS);
         found.push(Estimate { input: Some(input), measure: Measure::Pawn, value, interval, how: How::BootstrapSd, n });
-        found.extend(most.map(|value| floor(input, Measure::Floor, value, n)));
+        found.extend(most.map(|value| noise_floor_estimate(input, Measure::Floor, value, n)));
     }
     found
 }
 
-fn correlations(inputs: &[Input], outcome: &[f64], crossing: &Crossing, luck: Luck) -> Vec<Estimate> {
+fn correlation_estimates(inputs: &[Input], outcome: &[f64], crossing: &Crossing, luck: Luck) -> Vec<Estimate> {
     let (n, (owners, columns), groups) = (outcome.len(), columns(inputs), groups(inputs));
     let group = |input: usize| groups.iter().find(|group| group.contains(&input));
     let along = |&input: &usize| {
@@ -87,18 +87,18 @@ fn correlations(inputs: &[Input], outcome: &[f64], crossing: &Crossing, luck: Lu
     let size = |(input, found): (&usize, Option<f64>)| found.filter(|_| is_number(*input)).map(f64::abs);
     let by_chance =
         shuffled(n, crossing, luck, |order| owners.iter().zip(ranked.partial(&once(n), Some(order))).map(size).collect());
-    let floors = floors(&by_chance, BELOW);
+    let floors = floors(&by_chance, NOISE_FLOOR_QUANTILE);
     let mut found = Vec::new();
     for (((input, value), spread), most) in owners.into_iter().zip(whole).zip(spread).zip(floors) {
         let Some(value) = value.filter(|_| is_number(input)) else { continue };
         let measure = if group(input).is_some() { Measure::PrccTogether } else { Measure::Prcc };
         let interval = middle(spread, crossing.independent(n)).filter(|_| n >= ROWS);
         found.push(Estimate { input: Some(input), measure, value, interval, how: How::Bootstrap, n });
-        found.extend(most.map(|value| floor(input, Measure::PrccFloor, value, n)));
+        found.extend(most.map(|value| noise_floor_estimate(input, Measure::PrccFloor, value, n)));
     }
     found
 }
 
-fn floor(input: usize, measure: Measure, value: f64, n: usize) -> Estimate {
+fn noise_floor_estimate(input: usize, measure: Measure, value: f64, n: usize) -> Estimate {
     Estimate { input: Some(input), measure, value, interval: None, how: How::Shuffles, n }
 }

@@ -10,7 +10,7 @@ use super::resample::once;
 /// # Source
 /// Marquardt, "Generalized inverses, ridge regression, biased linear estimation, and nonlinear estimation" (1970): a variance that
 /// others inflate ten times.
-const LEFT: f64 = 0.1;
+const MIN_UNEXPLAINED_VARIANCE: f64 = 0.1;
 
 /// Groups of inputs of which some give others away, as numbers or by their ranks; inputs that move alone are in none.
 pub fn groups(inputs: &[Input]) -> Vec<Vec<usize>> {
@@ -37,7 +37,7 @@ pub fn groups(inputs: &[Input]) -> Vec<Vec<usize>> {
 fn given_away(mut matrix: Vec<Vec<f64>>, column: usize, owners: &[usize], n: usize) -> Vec<usize> {
     let mut by: Vec<usize> = Vec::new();
     // Each column that is known takes a row's worth of variance along, whatever it is.
-    while matrix[column][column] * (n as f64 - 1.0) > LEFT * (n as f64 - 1.0 - by.len() as f64) {
+    while matrix[column][column] * (n as f64 - 1.0) > MIN_UNEXPLAINED_VARIANCE * (n as f64 - 1.0 - by.len() as f64) {
         let takes = |other: usize| matrix[column][other] * matrix[column][other] / matrix[other][other];
         let open = |other: &usize| owners[*other] != owners[column] && !by.contains(other) && is_open(&matrix, *other);
         let Some(most) = (0..owners.len()).filter(open).max_by(|a, b| takes(*a).total_cmp(&takes(*b))) else { return Vec::new() };

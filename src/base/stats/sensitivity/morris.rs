@@ -22,19 +22,22 @@ use crate::stats::{Crossing, mean};
 pub fn morris(samples: &[Vec<f64>], outcomes: &[Cell], luck: Luck) -> Vec<Estimate> {
     let k = samples.first().map_or(0, Vec::len);
     assert!(samples.len() == outcomes.len() && samples.len().is_multiple_of(k + 1), "walks have a row more than inputs");
-    let walks: Vec<Vec<Vec<f64>>> =
-        samples.chunks(k + 1).zip(outcomes.chunks(k + 1)).map(|(samples, outcomes)| walk(samples, outcomes)).collect();
+    let walks: Vec<Vec<Vec<f64>>> = samples
+        .chunks(k + 1)
+        .zip(outcomes.chunks(k + 1))
+        .map(|(samples, outcomes)| elementary_effects(samples, outcomes))
+        .collect();
     // By input and walk: its effect in each replicate under the same dice.
     let effects: Vec<Vec<Vec<f64>>> = (0..k).map(|input| walks.iter().map(|walk| walk[input].clone()).collect()).collect();
     let values: Vec<Vec<Option<f64>>> =
         effects.iter().map(|effects| effects.iter().map(|effect| mean(effect)).collect()).collect();
     let floors = by_signs(&effects, luck, f64::abs);
     let n = walks.len();
-    let all = |weights: &[f64]| values.iter().flat_map(|values| three(values, weights)).collect::<Vec<Option<f64>>>();
+    let all = |weights: &[f64]| values.iter().flat_map(|values| effect_statistics(values, weights)).collect::<Vec<Option<f64>>>();
     let mut spread = resampled(n, &Crossing::default(), luck, all).into_iter();
     let mut found = Vec::new();
     for (input, values) in values.iter().enumerate() {
-        let whole = three(values, &once(n));
+        let whole = effect_statistics(values, &once(n));
         let intervals = whole.map(|_| spread.next().and_then(|spread| middle(spread, n)));
         let Some((_, there)) = mean_of(values) else { continue };
         for ((measure, value), interval) in [Measure::MuStar, Measure::Mu, Measure::Sigma].into_iter().zip(whole).zip(intervals) {
@@ -50,7 +53,7 @@ pub fn morris(samples: &[Vec<f64>], outcomes: &[Cell], luck: Luck) -> Vec<Estima
 }
 
 /// The effects of each input in one walk, by replicate: change of the outcome over that of the input, which goes from 0 to 1.
-fn walk(samples: &[Vec<f64>], outcomes: &[Cell]) -> Vec<Vec<f64>> {
+fn elementary_effects(samples: &[Vec<f64>], outcomes: &[Cell]) -> Vec<Vec<f64>> {
     let mut effects = vec![Vec::new(); samples[0].len()];
     for (places, cells) in samples.windows(2).zip(outcomes.windows(2)) {
         let moved = |input: &usize| (places[1][*input] - places[0][*input]).abs();
@@ -62,7 +65,7 @@ fn walk(samples: &[Vec<f64>], outcomes: &[Cell]) -> Vec<Vec<f64>> {
 }
 
 /// Mean size, mean and standard deviation of effects that count so often.
-fn three(values: &[Option<f64>], weights: &[f64]) -> [Option<f64>; 3] {
+fn effect_statistics(values: &[Option<f64>], weights: &[f64]) -> [Option<f64>; 3] {
     let sizes: Vec<Option<f64>> = values.iter().map(|value| value.map(f64::abs)).collect();
     let mu = weighted(values, weights);
     let sigma = mu.and_then(|mu| {

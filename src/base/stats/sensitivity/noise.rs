@@ -25,12 +25,12 @@ pub fn noise(outcomes: &[Cell]) -> Vec<Estimate> {
     let of_replicate = |r: usize| mean(&there.iter().filter_map(|cell| *cell.get(r)?).collect::<Vec<f64>>());
     let shifts: Vec<Option<f64>> = (0..replicates).map(of_replicate).collect();
     let grand = mean(&shifts.iter().flatten().copied().collect::<Vec<f64>>()).unwrap_or(0.0);
-    let rows: Vec<Row> = there.iter().map(|cell| Row::of(cell, &shifts, grand)).collect();
+    let rows: Vec<Row> = there.iter().map(|cell| Row::from_cell(cell, &shifts, grand)).collect();
     let shared = shifts.iter().flatten().map(|shift| (shift - grand) * (shift - grand)).sum::<f64>() / (replicates as f64 - 1.0);
     let estimate = |(measure, value): (Measure, Option<f64>)| {
         value.map(|value| Estimate { input: None, measure, value, interval: None, how: How::Moments, n: rows.len() })
     };
-    [Measure::DiceShare, Measure::NoiseShare].into_iter().zip(shares(&rows, shared)).filter_map(estimate).collect()
+    [Measure::DiceShare, Measure::NoiseShare].into_iter().zip(variance_shares(&rows, shared)).filter_map(estimate).collect()
 }
 
 /// A row with its replicates taken off.
@@ -41,7 +41,7 @@ struct Row {
 }
 
 impl Row {
-    fn of(cell: &Cell, shifts: &[Option<f64>], grand: f64) -> Row {
+    fn from_cell(cell: &Cell, shifts: &[Option<f64>], grand: f64) -> Row {
         let values = cell.iter().zip(shifts).filter_map(|(value, shift)| Some((*value)? - (*shift)? + grand));
         let values: Vec<f64> = values.collect();
         let (n, mean) = (values.len() as f64, mean(&values).unwrap_or(grand));
@@ -49,7 +49,7 @@ impl Row {
     }
 }
 
-fn shares(rows: &[Row], shared: f64) -> [Option<f64>; 2] {
+fn variance_shares(rows: &[Row], shared: f64) -> [Option<f64>; 2] {
     let over = |of: fn(&Row) -> f64| mean(&rows.iter().map(of).collect::<Vec<f64>>());
     let n = rows.len() as f64;
     let found = || {

@@ -4,8 +4,8 @@ use super::resample::mean_of;
 use crate::stats::quantile;
 
 /// Rows in a slice at least, and slices at most.
-const FEWEST: usize = 10;
-const SLICES: usize = 10;
+const MIN_ROWS_PER_SLICE: usize = 10;
+const MAX_SLICES: usize = 10;
 
 /// Which slice of an input each row lies in, from 0; slices without rows are not counted.
 ///
@@ -15,7 +15,7 @@ pub fn slices(values: &[f64]) -> Vec<usize> {
     sorted.sort_by(f64::total_cmp);
     let mut cuts = sorted.clone();
     cuts.dedup_by(|a, b| a.total_cmp(b).is_eq());
-    let most = (values.len() / FEWEST).clamp(2, SLICES);
+    let most = (values.len() / MIN_ROWS_PER_SLICE).clamp(2, MAX_SLICES);
     if cuts.len() > most {
         cuts = (0..most).filter_map(|slice| quantile(&sorted, slice as f64 / most as f64)).collect();
         cuts.dedup_by(|a, b| a.total_cmp(b).is_eq());

@@ -3,11 +3,11 @@
 use crate::math;
 
 /// What is left of the variance of a column once others are known, below which nothing is: the rest is rounding.
-const NOTHING: f64 = 1e-9;
+const NEGLIGIBLE_VARIANCE: f64 = 1e-9;
 
 /// Correlations of equally long columns whose rows count so often; 0 throughout for a column without variance.
 pub fn correlations(columns: &[&[f64]], weights: &[f64]) -> Vec<Vec<f64>> {
-    let columns: Vec<Vec<f64>> = columns.iter().map(|column| scaled(column, weights)).collect();
+    let columns: Vec<Vec<f64>> = columns.iter().map(|column| standardise_column(column, weights)).collect();
     let product = |a: &[f64], b: &[f64]| a.iter().zip(b).zip(weights).map(|((a, b), weight)| a * b * weight).sum::<f64>();
     let mut matrix = vec![vec![0.0; columns.len()]; columns.len()];
     for row in 0..columns.len() {
@@ -20,7 +20,7 @@ pub fn correlations(columns: &[&[f64]], weights: &[f64]) -> Vec<Vec<f64>> {
 }
 
 /// A column less its mean, over its spread; 0 where all rows that count have the same.
-fn scaled(column: &[f64], weights: &[f64]) -> Vec<f64> {
+fn standardise_column(column: &[f64], weights: &[f64]) -> Vec<f64> {
     let sum = |of: &dyn Fn(f64) -> f64| column.iter().zip(weights).map(|(value, weight)| weight * of(*value)).sum::<f64>();
     let mean = sum(&|value| value) / weights.iter().sum::<f64>();
     let squares = sum(&|value| (value - mean) * (value - mean));
@@ -30,7 +30,7 @@ fn scaled(column: &[f64], weights: &[f64]) -> Vec<f64> {
 
 /// Whether anything is left of a column that was not taken out.
 pub fn is_open(matrix: &[Vec<f64>], column: usize) -> bool {
-    matrix[column][column] > NOTHING
+    matrix[column][column] > NEGLIGIBLE_VARIANCE
 }
 
 /// Takes a column out of all others, and gives whether anything was left of it to take.

@@ -9,17 +9,17 @@ use crate::stats::{Crossing, mean, quantile, sd, student_quantile};
 use rayon::iter::{IntoParallelIterator, ParallelIterator};
 
 /// Resamples of an estimate, and shuffles for a floor.
-const DRAWS: u64 = 1000;
+const RESAMPLE_COUNT: u64 = 1000;
 
 /// Several statistics of each of many resamples of `n` rows: `of` gets how often each row is drawn. By statistic; a resample
 /// in which a statistic has no value counts for the others only.
 pub fn resampled(n: usize, crossing: &Crossing, luck: Luck, of: impl Fn(&[f64]) -> Vec<Option<f64>> + Sync) -> Vec<Vec<f64>> {
-    draws(luck, "rows", |dice| of(&crossing.weights(n, dice)))
+    draw_statistics(luck, "rows", |dice| of(&crossing.weights(n, dice)))
 }
 
 /// The same of shuffles: `of` gets the rows in random order.
 pub fn shuffled(n: usize, crossing: &Crossing, luck: Luck, of: impl Fn(&[usize]) -> Vec<Option<f64>> + Sync) -> Vec<Vec<f64>> {
-    draws(luck, "order", |dice| of(&crossing.order(n, dice)))
+    draw_statistics(luck, "order", |dice| of(&crossing.order(n, dice)))
 }
 
 /// What each of several inputs would show were the sign of every difference luck, and so stays below in 19 of 20 studies, together with
@@ -42,7 +42,7 @@ pub fn by_signs(differences: &[Vec<Vec<f64>>], luck: Luck, size: impl Fn(f64) ->
                 / pairs.iter().filter(|pair| !pair.is_empty()).count() as f64
         })
     };
-    floors(&draws(luck, "signs", |dice| differences.iter().map(|pairs| of(pairs, dice)).collect()), 1.0 - BY_CHANCE)
+    floors(&draw_statistics(luck, "signs", |dice| differences.iter().map(|pairs| of(pairs, dice)).collect()), 1.0 - BY_CHANCE)
 }
 
 /// Differences of the replicates that have a value in both rows, second less first.
@@ -51,9 +51,9 @@ pub fn differences(from: &Cell, to: &Cell) -> Vec<f64> {
 }
 
 /// Many draws, by statistic; each has dice of its own.
-fn draws(luck: Luck, what: &str, of: impl Fn(&mut Stream) -> Vec<Option<f64>> + Sync) -> Vec<Vec<f64>> {
+fn draw_statistics(luck: Luck, what: &str, of: impl Fn(&mut Stream) -> Vec<Option<f64>> + Sync) -> Vec<Vec<f64>> {
     let draw = |draw: u64| of(&mut luck.dice.stream(Purpose::Resample, luck.subject, Key::of(what).nth(draw), 0));
-    by_statistic((0..DRAWS).into_par_iter().map(draw).collect())
+    by_statistic((0..RESAMPLE_COUNT).into_par_iter().map(draw).collect())
 }
 
 fn by_statistic(draws: Vec<Vec<Option<f64>>>) -> Vec<Vec<f64>> {
@@ -62,7 +62,7 @@ fn by_statistic(draws: Vec<Vec<Option<f64>>>) -> Vec<Vec<f64>> {
 }
 
 /// The least number of resamples with a value that an interval is made of.
-const LEAST: usize = 100;
+const MIN_VALID_RESAMPLES: usize = 100;
 
 /// The 95 % interval from resamples of `n` rows, two or more: quantiles, as much further out as Student's are for so few rows.
 ///
@@ -72,12 +72,12 @@ pub fn middle(mut values: Vec<f64>, n: usize) -> Option<(f64, f64)> {
     let freedom = n as f64 - 1.0;
     let tail = math::normal_cdf(-student_quantile(0.95, freedom) * math::sqrt(n as f64 / freedom));
     values.sort_by(f64::total_cmp);
-    (values.len() >= LEAST).then(|| quantile(&values, tail).zip(quantile(&values, 1.0 - tail))).flatten()
+    (values.len() >= MIN_VALID_RESAMPLES).then(|| quantile(&values, tail).zip(quantile(&values, 1.0 - tail))).flatten()
 }
 
 /// 1.96 standard deviations of resamples on either side of an estimate, within bounds.
 pub fn around(estimate: f64, values: &[f64], bounds: (f64, f64)) -> Option<(f64, f64)> {
-    let half = BOTH_SIDES * sd(values).filter(|_| values.len() >= LEAST)?;
+    let half = BOTH_SIDES * sd(values).filter(|_| values.len() >= MIN_VALID_RESAMPLES)?;
     Some(((estimate - half).max(bounds.0), (estimate + half).min(bounds.1)))
 }
 
@@ -86,7 +86,7 @@ pub fn around(estimate: f64, values: &[f64], bounds: (f64, f64)) -> Option<(f64,
 /// # Source
 /// Westfall and Young, "Resampling-Based Multiple Testing" (1993): the largest of them, each in units of its own spread.
 pub fn floors(shuffles: &[Vec<f64>], level: f64) -> Vec<Option<f64>> {
-    let scale = |values: &Vec<f64>| mean(values).zip(sd(values).filter(|_| values.len() >= LEAST));
+    let scale = |values: &Vec<f64>| mean(values).zip(sd(values).filter(|_| values.len() >= MIN_VALID_RESAMPLES));
     let scales: Vec<Option<(f64, f64)>> = shuffles.iter().map(scale).collect();
     let mut largest: Vec<f64> = Vec::new();
     for (values, (mean, sd)) in shuffles.iter().zip(&scales).filter_map(|(values, scale)| Some((values, (*scale)?))) {
