@@ -68,34 +68,20 @@ fn scalars_match(expected: &Value, got: &Value, tolerance: Tolerance) -> bool {
     if expected == got {
         return true;
     }
-    if let (Some(expected), Some(got)) = (as_exact_number(expected), as_exact_number(got))
+    if let (Some(expected), Some(got)) = (exact_numbers::signed_from_json(expected), exact_numbers::signed_from_json(got))
         && expected == got
     {
         return true;
     }
-    let (Some(expected), Some(got)) = (as_float(expected), as_float(got)) else { return false };
+    let (Some(expected), Some(got)) = (exact_numbers::float_from_json(expected), exact_numbers::float_from_json(got)) else {
+        return false;
+    };
     let gap = (expected - got).abs();
     match tolerance {
         Tolerance::Exact => gap <= 0.0,
         Tolerance::Absolute(allowed) => gap <= allowed,
         Tolerance::Relative(allowed) => gap <= allowed * expected.abs(),
         Tolerance::OrderOfMagnitude => false,
-    }
-}
-
-fn as_exact_number(value: &Value) -> Option<exact_numbers::Signed> {
-    match value {
-        Value::Number(number) => exact_numbers::signed(&number.to_string()),
-        Value::String(text) => exact_numbers::signed(text),
-        _ => None,
-    }
-}
-
-fn as_float(value: &Value) -> Option<f64> {
-    match value {
-        Value::Number(number) => number.as_f64(),
-        Value::String(text) => exact_numbers::signed(text).map(exact_numbers::Signed::value),
-        _ => None,
     }
 }
 

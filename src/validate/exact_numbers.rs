@@ -100,6 +100,16 @@ fn parse_decimal(text: &str) -> Option<(u128, u128)> {
     if shift >= 0 { Some((digits.checked_mul(power)?, 1)) } else { lowest_terms(digits, power) }
 }
 
+/// The exact value of a JSON number, or of a number or fraction in a string.
+pub fn signed_from_json(value: &Value) -> Option<Signed> {
+    value.as_str().map_or_else(|| signed(&value.as_number()?.to_string()), signed)
+}
+
+/// As [`signed_from_json`], as a float.
+pub fn float_from_json(value: &Value) -> Option<f64> {
+    value.as_f64().or_else(|| signed(value.as_str()?).map(Signed::value))
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -164,8 +164,7 @@ impl<'v> Input<'v> {
 
     /// A number.
     pub fn real(&self) -> Result<f64, VectorError> {
-        let fraction = || exact_numbers::signed(self.value.as_str()?).map(Signed::value);
-        self.value.as_f64().or_else(fraction).ok_or_else(|| self.type_error("a number"))
+        exact_numbers::float_from_json(self.value).ok_or_else(|| self.type_error("a number"))
     }
 
     /// A probability.
@@ -182,12 +181,7 @@ impl<'v> Input<'v> {
 
     /// A number, decimal or fraction, as it is written.
     pub fn signed(&self) -> Result<Signed, VectorError> {
-        let text = match self.value {
-            Value::Number(number) => Some(number.to_string()),
-            Value::String(text) => Some(text.clone()),
-            _ => None,
-        };
-        text.and_then(|text| exact_numbers::signed(&text)).ok_or_else(|| self.type_error("a number or a fraction such as 3/11"))
+        exact_numbers::signed_from_json(self.value).ok_or_else(|| self.type_error("a number or a fraction such as 3/11"))
     }
 
     /// True or false.
