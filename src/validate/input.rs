@@ -23,7 +23,7 @@ const MAX_INTEGER: u64 = 1 << 60;
 const MAX_TOKEN_UNITS: u128 = 10_u128.pow(32);
 
 const SHAPES_HINT: &str = "`shapes` in the published file lists the keys and types of every kind";
-const TOO_LARGE_HINT: &str = "larger numbers are not supported: divide all values by a common power of ten";
+const RANGE_HINT: &str = "larger numbers are not supported: divide all values by a common power of ten";
 
 /// Names as numbers, in order of first mention.
 #[derive(Default)]
@@ -61,7 +61,7 @@ impl<'v> Input<'v> {
     }
 
     /// The same for something that needs some of the inputs only.
-    pub fn some_of<T>(
+    pub fn read_partially<T>(
         place: &str,
         inputs: &Value,
         answer: impl FnOnce(&Input) -> Result<T, VectorError>,
@@ -131,14 +131,14 @@ impl<'v> Input<'v> {
     /// A whole number from 0.
     pub fn whole(&self) -> Result<u64, VectorError> {
         let whole = u64::try_from(self.tokens()?).ok().filter(|whole| *whole <= MAX_INTEGER);
-        whole.ok_or_else(|| self.refused("a whole number up to 2^60", TOO_LARGE_HINT))
+        whole.ok_or_else(|| self.refused("a whole number up to 2^60", RANGE_HINT))
     }
 
     /// A whole number from 0 of the smallest units of a token, of which some have eighteen decimals.
     pub fn tokens(&self) -> Result<u128, VectorError> {
         let whole = self.signed().ok().filter(|number| number.den == 1 && !number.negative);
         let whole = whole.ok_or_else(|| self.type_error("a whole number of at least 0"))?.num;
-        if whole <= MAX_TOKEN_UNITS { Ok(whole) } else { Err(self.refused("a whole number up to 10^32", TOO_LARGE_HINT)) }
+        if whole <= MAX_TOKEN_UNITS { Ok(whole) } else { Err(self.refused("a whole number up to 10^32", RANGE_HINT)) }
     }
 
     /// Reads the token amounts under these keys.
@@ -207,18 +207,14 @@ impl<'v> Input<'v> {
     pub fn wholes(&self) -> Result<Vec<u64>, VectorError> {
         let wholes = self.each(Input::whole)?;
         let sum = wholes.iter().copied().fold(0, u64::saturating_add);
-        if sum <= MAX_INTEGER {
-            Ok(wholes)
-        } else {
-            Err(self.refused("whole numbers that add up to at most 2^60", TOO_LARGE_HINT))
-        }
+        if sum <= MAX_INTEGER { Ok(wholes) } else { Err(self.refused("whole numbers that add up to at most 2^60", RANGE_HINT)) }
     }
 
     /// A list of weights, which games add up in 128 bits.
     pub fn votes(&self) -> Result<Vec<u64>, VectorError> {
         self.each(|given| {
             let weight = u64::try_from(given.tokens()?);
-            weight.map_err(|_| given.refused("a whole number below 2^64", TOO_LARGE_HINT))
+            weight.map_err(|_| given.refused("a whole number below 2^64", RANGE_HINT))
         })
     }
 

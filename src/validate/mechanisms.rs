@@ -29,8 +29,7 @@ pub(super) const KINDS: &[Kind] = &[
 ];
 
 /// Ballots of Cosmos, and their places in its tally.
-const COSMOS_BALLOT_INDICES: &[(&str, usize)] =
-    &[("yes", 0), ("abstain", 1), ("no", NO_INDEX), ("veto", 3), ("spam", SPAM_INDEX)];
+const BALLOT_SLOTS: &[(&str, usize)] = &[("yes", 0), ("abstain", 1), ("no", NO_INDEX), ("veto", 3), ("spam", SPAM_INDEX)];
 const NO_INDEX: usize = 2;
 const SPAM_INDEX: usize = 4;
 
@@ -46,7 +45,7 @@ fn read_stakes(given: &Input) -> Result<Vec<Stake>, VectorError> {
     let votes = given.get("votes")?.entries()?;
     let votes = votes
         .into_iter()
-        .map(|(name, vote)| Ok((name, vote.word(COSMOS_BALLOT_INDICES)?)))
+        .map(|(name, vote)| Ok((name, vote.word(BALLOT_SLOTS)?)))
         .collect::<Result<BTreeMap<_, _>, VectorError>>()?;
     let delegates = given.get("delegates")?.entries()?;
     let own = |(name, own): &(&str, Input)| Ok(Stake { amount: own.tokens()?, vote: votes.get(name).copied(), delegate: None });
@@ -107,7 +106,7 @@ fn cosmos_tally(given: &Input) -> Result<Value, VectorError> {
     Ok(json!({
         "passes": passes,
         "burn_deposit": burns,
-        "tally": COSMOS_BALLOT_INDICES.iter().map(|(name, place)| ((*name).to_owned(), long(tally[*place]))).collect::<Map<String, Value>>(),
+        "tally": BALLOT_SLOTS.iter().map(|(name, place)| ((*name).to_owned(), long(tally[*place]))).collect::<Map<String, Value>>(),
         "power_voting": long(voting),
         "power_total": long(total),
     }))
@@ -133,12 +132,12 @@ fn resolve_delegations(given: &Input) -> Result<Value, VectorError> {
     }
     let told: Map<String, Value> =
         weights.iter().enumerate().map(|(member, weight)| (member.to_string(), json!(weight))).collect();
-    Ok(json!({ "weights": describe_value, "lost_to_cycles": lost, "max_weight": weights.iter().max().copied().unwrap_or(0) }))
+    Ok(json!({ "weights": told, "lost_to_cycles": lost, "max_weight": weights.iter().max().copied().unwrap_or(0) }))
 }
 
 /// What is done to the chief.
 #[derive(Clone, Copy)]
-enum ChiefOperation {
+enum ChiefOp {
     Lock,
     Free,
     Vote,
@@ -162,12 +161,7 @@ fn approval(holders: &BTreeMap<&str, Holder>, candidate: &str) -> u128 {
 /// # Source
 /// dapphub/ds-chief @4a833cda, `src/chief.sol`. Departs from it in that a slate may name its candidates in any order.
 fn ds_chief_trace(given: &Input) -> Result<Value, VectorError> {
-    let ops = [
-        ("lock", ChiefOperation::Lock),
-        ("free", ChiefOperation::Free),
-        ("vote", ChiefOperation::Vote),
-        ("lift", ChiefOperation::Lift),
-    ];
+    let ops = [("lock", ChiefOp::Lock), ("free", ChiefOp::Free), ("vote", ChiefOp::Vote), ("lift", ChiefOp::Lift)];
     let most = given.get("max_yays")?.count()? as usize;
     let (mut holders, mut candidates) = (BTreeMap::<&str, Holder>::new(), BTreeSet::new());
     let (mut hat, mut hats, mut refused) = (None, Vec::new(), Vec::new());
@@ -175,18 +169,18 @@ fn ds_chief_trace(given: &Input) -> Result<Value, VectorError> {
         let who = || event.get("who")?.text();
         let amount = || event.get("amount")?.tokens();
         let taken = match event.get("op")?.word(&ops)? {
-            ChiefOperation::Lock => {
+            ChiefOp::Lock => {
                 let holder = holders.entry(who()?).or_default();
                 holder.locked += amount()?;
                 true
             }
-            ChiefOperation::Free => {
+            ChiefOp::Free => {
                 let holder = holders.entry(who()?).or_default();
                 let left = holder.locked.checked_sub(amount()?);
                 holder.locked = left.unwrap_or(holder.locked);
                 left.is_some()
             }
-            ChiefOperation::Vote => {
+            ChiefOp::Vote => {
                 let named = event.get("slate")?.each(Input::text)?;
                 let slate: BTreeSet<&str> = named.iter().copied().collect();
                 candidates.extend(&slate);
@@ -196,7 +190,7 @@ fn ds_chief_trace(given: &Input) -> Result<Value, VectorError> {
                 }
                 taken
             }
-            ChiefOperation::Lift => {
+            ChiefOp::Lift => {
                 let candidate = event.get("candidate")?.text()?;
                 candidates.insert(candidate);
                 let taken = lifts(approval(&holders, candidate), hat.map_or(0, |hat| approval(&holders, hat)));

@@ -44,12 +44,7 @@ pub enum Tolerance {
 pub fn read(text: &str) -> Result<Vec<Vector>, VectorError> {
     let unread = |error: serde_json::Error| {
         let place = format!("line {}, column {}", error.line(), error.column());
-        malformed(
-            &place,
-            &format!("text that is not JSON: {}", without_position(&error)),
-            "JSON",
-            "see the shipped file of vectors",
-        )
+        malformed(&place, &format!("text that is not JSON: {}", error_reason(&error)), "JSON", "see the shipped file of vectors")
     };
     serde_json::from_str::<IgnoredAny>(text).map_err(unread)?;
     let file: Value = serde_json::from_str(&exact_numbers::keep_long_numbers(text)).map_err(unread)?;
@@ -131,7 +126,7 @@ pub(super) fn malformed(place: &str, found: &str, expected: &str, hint: &str) ->
 }
 
 /// What is wrong, without the line and column that are told as the place.
-fn without_position(error: &serde_json::Error) -> String {
+fn error_reason(error: &serde_json::Error) -> String {
     let text = error.to_string();
     text.split(" at line ").next().unwrap_or_default().to_owned()
 }

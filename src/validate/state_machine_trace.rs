@@ -28,7 +28,7 @@ impl<E> Trace<E> {
     }
 
     /// Events in order of time, those of one moment in order of the file; a look at a moment comes after all its events.
-    pub fn lead<S>(&self, state: &mut S, act: impl Fn(&mut S, u64, &E) -> bool, look: impl Fn(&S, u64) -> Value) -> Replay {
+    pub fn replay<S>(&self, state: &mut S, act: impl Fn(&mut S, u64, &E) -> bool, look: impl Fn(&S, u64) -> Value) -> Replay {
         let mut order: Vec<usize> = (0..self.events.len()).collect();
         order.sort_by_key(|&idx| self.events[idx].0);
         let mut looks = self.looks.clone();

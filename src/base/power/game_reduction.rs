@@ -31,14 +31,10 @@ impl Reduction {
     /// The small twin of a game.
     pub(super) fn of(game: &Game) -> Reduction {
         let dual = game.dual();
-        if reach(&dual) < reach(game) {
-            Reduction::from_weight_classes(&dual, true)
-        } else {
-            Reduction::from_weight_classes(game, false)
-        }
+        if reach(&dual) < reach(game) { Reduction::by_class(&dual, true) } else { Reduction::by_class(game, false) }
     }
 
-    fn from_weight_classes(game: &Game, dual: bool) -> Reduction {
+    fn by_class(game: &Game, dual: bool) -> Reduction {
         // Where heads count, a player without weight is still one of them.
         let keeps_zeros = !game.is_flat();
         let mut distinct: Vec<u64> = game.weights().iter().copied().filter(|&weight| weight > 0 || keeps_zeros).collect();

@@ -313,15 +313,13 @@ impl Rule for Optimistic {
 
 impl Objections {
     fn check(&self, draft: &mut dyn Draft) {
-        const ANY_OBJECTION_HINT: &str = "nothing could pass; `weight_above = 0` asks for any objection at all";
+        const ZERO_HINT: &str = "nothing could pass; `weight_above = 0` asks for any objection at all";
         match self {
             Objections::Seats(seats) => draft.at_least_one("objections.seats", "seat", *seats),
             Objections::Weight(share) if share.num == 0 => {
-                draft.refuse("objections.weight", "expected a share above 0, found 0", ANY_OBJECTION_HINT);
+                draft.refuse("objections.weight", "expected a share above 0, found 0", ZERO_HINT);
             }
-            Objections::Votes(Weight(0)) => {
-                draft.refuse("objections.votes", "expected votes above 0, found 0", ANY_OBJECTION_HINT)
-            }
+            Objections::Votes(Weight(0)) => draft.refuse("objections.votes", "expected votes above 0, found 0", ZERO_HINT),
             Objections::Groups(tiers) if tiers.is_empty() => {
                 draft.refuse("objections.groups", "expected at least one tier of groups, found none", "");
             }

@@ -22,11 +22,8 @@ use crate::stats::{Crossing, mean};
 pub fn morris(samples: &[Vec<f64>], outcomes: &[Cell], luck: Luck) -> Vec<Estimate> {
     let k = samples.first().map_or(0, Vec::len);
     assert!(samples.len() == outcomes.len() && samples.len().is_multiple_of(k + 1), "walks have a row more than inputs");
-    let walks: Vec<Vec<Vec<f64>>> = samples
-        .chunks(k + 1)
-        .zip(outcomes.chunks(k + 1))
-        .map(|(samples, outcomes)| elementary_effects(samples, outcomes))
-        .collect();
+    let walks: Vec<Vec<Vec<f64>>> =
+        samples.chunks(k + 1).zip(outcomes.chunks(k + 1)).map(|(samples, outcomes)| walk_effects(samples, outcomes)).collect();
     // By input and walk: its effect in each replicate under the same dice.
     let effects: Vec<Vec<Vec<f64>>> = (0..k).map(|input| walks.iter().map(|walk| walk[input].clone()).collect()).collect();
     let values: Vec<Vec<Option<f64>>> =
@@ -53,7 +50,7 @@ pub fn morris(samples: &[Vec<f64>], outcomes: &[Cell], luck: Luck) -> Vec<Estima
 }
 
 /// The effects of each input in one walk, by replicate: change of the outcome over that of the input, which goes from 0 to 1.
-fn elementary_effects(samples: &[Vec<f64>], outcomes: &[Cell]) -> Vec<Vec<f64>> {
+fn walk_effects(samples: &[Vec<f64>], outcomes: &[Cell]) -> Vec<Vec<f64>> {
     let mut effects = vec![Vec::new(); samples[0].len()];
     for (places, cells) in samples.windows(2).zip(outcomes.windows(2)) {
         let moved = |input: &usize| (places[1][*input] - places[0][*input]).abs();
