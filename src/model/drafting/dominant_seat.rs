@@ -96,21 +96,15 @@ impl<'s> DecisiveSeat<'s> {
             Ok(_) if !passes(&|_| Some(true)) || passes(&|_| Some(false)) || is_said => None,
             Ok(_) if passes(&|party| Some(party == one)) => Some(SeatPower::Pass),
             Ok(_) if !passes(&|party| Some(party != one)) => Some(SeatPower::Stop),
-            Ok(_) => {
-                (rule.delegation().is_none() && !passes(&|party| (party != one).then_some(true))).then_some(SeatPower::Boycott)
-            }
+            Ok(_) if rule.delegation().is_none() && !passes(&|party| (party != one).then_some(true)) => Some(SeatPower::Boycott),
+            Ok(_) => None,
         };
         let heaviest =
             seats.chunk_by(|one, next| one.0 == next.0).filter_map(|group| group.iter().rev().max_by_key(|seat| seat.2));
         let (feat, &(_, party, weight)) =
             heaviest.filter_map(|seat| Some((feat(seat)?, seat))).rev().max_by_key(|(_, seat)| seat.2)?;
-        Some(DecisiveSeat {
-            venue,
-            feat,
-            party,
-            share: (!is_equal).then(|| weight.0 as f64 / whole.max(1) as f64),
-            varies: false,
-        })
+        let share = (!is_equal).then(|| weight.0 as f64 / whole.max(1) as f64);
+        Some(DecisiveSeat { venue, feat, party, share, varies: false })
     }
 
     fn has_last_word(&self, procedures: &[Procedure]) -> bool {
@@ -148,10 +142,7 @@ impl<'s> DecisiveSeat<'s> {
             })
         };
         let mend = mends.iter().find(helps).map(|(key, value)| format!("write `{key} = {value}` in this rule"));
-        let hint = format!(
-            "unless that is intended, {}",
-            mend.as_deref().unwrap_or("distribute the votes more evenly, or change the threshold")
-        );
-        Defect::new(Flaw::DecisiveSeat, venue.rule_path("weight"), message, hint)
+        let mend = mend.as_deref().unwrap_or("distribute the votes more evenly, or change the threshold");
+        Defect::new(Flaw::DecisiveSeat, venue.rule_path("weight"), message, format!("unless that is intended, {mend}"))
     }
 }

@@ -67,12 +67,8 @@ pub fn at_the_start(scenario: &Scenario) -> Vec<Defect> {
         let (world, venues) = (sim.world(), StageContext::all(scenario));
         let mut found = unreachable_outcomes::unheld(world);
         found.extend(time_limits::void_meetings(world));
-        found.extend(
-            venues
-                .iter()
-                .flat_map(|venue| [time_limits::cut_short(venue), time_limits::outlasting(venue), time_limits::office(venue)])
-                .flatten(),
-        );
+        let checks = [time_limits::cut_short, time_limits::outlasting, time_limits::office];
+        found.extend(venues.iter().flat_map(|venue| checks.iter().filter_map(move |check| check(venue))));
         found.extend(venues.iter().filter_map(|venue| time_limits::lone_attender(world, venue)));
         found.extend(venues.iter().flat_map(|venue| unreachable_outcomes::defects(world, venue)));
         found

@@ -15,9 +15,8 @@ const MAX_LOAD: f64 = 0.9;
 pub fn warnings(scenario: &Scenario, trial: &Observations, document: &Document) -> Vec<Problem> {
     let mut found = overloaded_cell_warnings(scenario, document);
     found.extend((0..scenario.bodies.len()).filter_map(|idx| full_agenda_warning(scenario, BodyId::at(idx), trial, document)));
-    found.extend(
-        StageContext::all(scenario).iter().filter_map(|venue| queue_warning(venue, trial.stages.get(&venue.key())?, document)),
-    );
+    let venues = StageContext::all(scenario);
+    found.extend(venues.iter().filter_map(|venue| queue_warning(venue, trial.stages.get(&venue.key())?, document)));
     found
 }
 
@@ -34,10 +33,8 @@ fn overloaded_cell_warnings(scenario: &Scenario, document: &Document) -> Vec<Pro
 fn full_agenda_warning(scenario: &Scenario, id: BodyId, trial: &Observations, document: &Document) -> Option<Problem> {
     let body = &scenario.bodies[id.idx()];
     let (slots, every) = body.meets.as_ref().and_then(|meets| Some((meets.slots?, meets.every)))?;
-    let tabled = trial
-        .stages
-        .iter()
-        .filter(|((kind, stage, before), _)| *before == Some(id) && scenario.kinds[kind.idx()].route[stage.idx()].at_meeting);
+    let of_body = trial.stages.iter().filter(|((.., body), _)| *body == Some(id));
+    let tabled = of_body.filter(|((kind, stage, _), _)| scenario.kinds[kind.idx()].route[stage.idx()].at_meeting);
     let n_items: f64 = tabled.map(|(_, sample)| f64::from(sample.n_opened)).sum();
     let n_meetings = trial.n_ticks as f64 / f64::from(every.0);
     // Two standard errors: chance alone brings some more in a few runs.
@@ -49,12 +46,8 @@ fn full_agenda_warning(scenario: &Scenario, id: BodyId, trial: &Observations, do
     })
 }
 
-fn queue_warning(
-    venue: &StageContext,
-    &StageSample { n_opened, n_queued, .. }: &StageSample,
-    document: &Document,
-) -> Option<Problem> {
-    let (stage, n_sent) = (venue.stage(), n_opened + n_queued);
+fn queue_warning(venue: &StageContext, sample: &StageSample, document: &Document) -> Option<Problem> {
+    let (stage, n_queued, n_sent) = (venue.stage(), sample.n_queued, sample.n_opened + sample.n_queued);
     (n_queued >= FEWEST && 5 * n_queued >= n_sent).then(|| {
         let message = format!("{n_queued} of {n_sent} proposals are still queued for `{}` when the pilot runs end", stage.name);
         let key = if stage.one_per.is_some() { "one_per" } else { "at_a_time" };

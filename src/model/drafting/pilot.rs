@@ -188,13 +188,10 @@ impl StageSample {
         self.n_ended += 1;
         self.n_passed += u32::from(ending == Ending::Pass);
         self.n_deserted += u32::from(count.cast().seats < electorate.seats && count.yes.weight >= count.no.weight);
-        for hurdle in
-            stage.mechanism.hurdles(&Facts { count, usual_turnout, tabled: stage.at_meeting, ..Facts::all_spoken(electorate) })
-        {
-            self.hurdles
-                .entry(hurdle.key)
-                .or_default()
-                .push(QuorumCheck { is_met: hurdle.is_met || ending == Ending::Pass, ..hurdle });
+        let facts = Facts { count, usual_turnout, tabled: stage.at_meeting, ..Facts::all_spoken(electorate) };
+        for hurdle in stage.mechanism.hurdles(&facts) {
+            let is_met = hurdle.is_met || ending == Ending::Pass;
+            self.hurdles.entry(hurdle.key).or_default().push(QuorumCheck { is_met, ..hurdle });
         }
     }
 }

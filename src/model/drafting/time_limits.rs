@@ -43,12 +43,8 @@ pub fn outlasting(venue: &StageContext) -> Option<Defect> {
         }
         None => venue.deadline().filter(|_| stage.on_pass != Next::Reject).map(|(wait, _, path)| (wait, path))?,
     };
-    let message = format!(
-        "no proposal can pass `{}` in less than {}, and a run lasts {}",
-        stage.name,
-        venue.length(wait),
-        venue.length(horizon)
-    );
+    let (least, run) = (venue.length(wait), venue.length(horizon));
+    let message = format!("no proposal can pass `{}` in less than {least}, and a run lasts {run}", stage.name);
     (wait > horizon).then(|| Defect::new(Flaw::UnreachableStage, path, message, "shorten it, or lengthen the `horizon`"))
 }
 
@@ -71,12 +67,8 @@ pub fn office(venue: &StageContext) -> Option<Defect> {
     let Judge::Body(judges) = stage.judge else { return None };
     let judges =
         Some(&scenario.bodies[judges.idx()]).filter(|body| body.seats(&scenario.groups) == 1 && stage.judging.is_none())?;
-    waits(
-        judges,
-        "judges objections",
-        "judging",
-        &format!("write `judging = \"{}\"` in this stage", venue.length(scenario.judging)),
-    )
+    let hint = format!("write `judging = \"{}\"` in this stage", venue.length(scenario.judging));
+    waits(judges, "judges objections", "judging", &hint)
 }
 
 /// A meeting without a quorum to which often only one member comes, who then decides for all.
@@ -89,11 +81,8 @@ pub fn lone_attender(world: &World, venue: &StageContext) -> Option<Defect> {
         return None;
     }
     let chance = attendance_pmf(world, venue.body_id()?, meets).get(1).copied().filter(|chance| *chance >= RARE_SHARE)?;
-    let message = format!(
-        "one member of `{}` is the only one present at {} of its meetings, and decides for all",
-        body.name,
-        percent(chance)
-    );
+    let (name, share) = (&body.name, percent(chance));
+    let message = format!("one member of `{name}` is the only one present at {share} of its meetings, and decides for all");
     let hint = format!("unless that is intended, write `quorum = \"2/{}\"`", seats.len());
     Some(Defect::new(Flaw::DecisiveSeat, meets_path(body, "attendance"), message, hint))
 }

@@ -82,17 +82,12 @@ fn endless_wait_defect(venue: &StageContext, sample: &StageSample, trial: &Obser
         && (venue.has_hurdles() || rule.asks() == Asks::Consent);
     let is_stuck = n_opened >= FEWEST && 2 * n_ended < n_opened && f64::from(n_passed) < RARE_SHARE * f64::from(n_opened);
     (waits && is_stuck && !trial.dry.is_empty()).then(|| {
+        let (n_waiting, name) = (n_opened - n_ended, &stage.name);
         let message = format!(
-            "{} of {n_opened} proposals are still waiting for enough responses in `{}` when the pilot runs end",
-            n_opened - n_ended,
-            stage.name
+            "{n_waiting} of {n_opened} proposals are still waiting for enough responses in `{name}` when the pilot runs end"
         );
-        Defect::new(
-            Flaw::UnmetQuorum,
-            venue.path(rule.key()),
-            message,
-            "require fewer responses, or use members with more `attention`",
-        )
+        let hint = "require fewer responses, or use members with more `attention`";
+        Defect::new(Flaw::UnmetQuorum, venue.path(rule.key()), message, hint)
     })
 }
 

@@ -91,18 +91,13 @@ fn futile_objection_defect(world: &World, venue: &StageContext, body: &Body, sea
     let blocks = |bond| venue.verdict(seats, |party| Some(purse(party) < bond)) == Verdict::Block;
     let poorest = seats.iter().map(|(_, party, _)| purse(*party)).min()?;
     let (path, message, hint) = if let Some(appeal) = ineffective_appeal(venue) {
-        let message = format!(
-            "objections stop nothing: they lead to `{}`, and a proposal blocked there still continues",
-            appeal.stage().name
-        );
+        let name = &appeal.stage().name;
+        let message = format!("objections stop nothing: they lead to `{name}`, and a proposal blocked there still continues");
         (appeal.path("on_block"), message, "write `on_block = \"reject\"`".to_owned())
     } else if rule.grounds().is_some_and(<[_]>::is_empty) {
         let message = "no ground for objection is allowed, so every objection is dismissed".to_owned();
-        (
-            venue.rule_path("grounds"),
-            message,
-            "list some grounds, as in `grounds = [\"self_dealing\", \"over_budget\"]`".to_owned(),
-        )
+        let hint = "list some grounds, as in `grounds = [\"self_dealing\", \"over_budget\"]`".to_owned();
+        (venue.rule_path("grounds"), message, hint)
     } else if body.drawn.is_none() && blocks(poorest) && !blocks(rule.bond()) {
         let bond = exact_money(&venue.scenario.currency, rule.bond());
         let message = format!("too few members of `{}` can afford the bond of {bond} to block a proposal", body.name);
@@ -141,12 +136,8 @@ fn weightless_group_defect(venue: &StageContext, body: &Body, seats: &[SeatHolde
     let name = &venue.scenario.groups[body.groups[house[0].0].idx()].name;
     let has = if has_part(house[0].0) { "counts as a group" } else { "has most of the seats" };
     let message = format!("`{name}` {has}, but holds no voting weight");
-    Some(Defect::new(
-        Flaw::UnheldWeight,
-        venue.rule_path("weight"),
-        message,
-        "give the group voting weight, or write `weight = \"per_seat\"`",
-    ))
+    let hint = "give the group voting weight, or write `weight = \"per_seat\"`";
+    Some(Defect::new(Flaw::UnheldWeight, venue.rule_path("weight"), message, hint))
 }
 
 /// Holdings that the right to propose, or a protest, asks for in vain.
@@ -169,12 +160,8 @@ pub fn unheld(world: &World) -> Vec<Defect> {
     };
     if !world.seats().members(protest.body).any(holds) {
         let message = format!("nobody in `{}` holds any weight in a protest", scenario.bodies[protest.body.idx()].name);
-        found.push(Defect::new(
-            Flaw::UnheldWeight,
-            "protest.weight",
-            message,
-            "give the members weight, or write `weight = \"per_seat\"`",
-        ));
+        let hint = "give the members weight, or write `weight = \"per_seat\"`";
+        found.push(Defect::new(Flaw::UnheldWeight, "protest.weight", message, hint));
     }
     found
 }

@@ -32,14 +32,9 @@ pub fn defects(scenario: &Scenario, trial: &Observations, pilot: &mut Pilot) -> 
         let is_attacked =
             scenario.organisation.adversary.iter().any(|adversary| scenario.sources[adversary.source.idx()].kind == id);
         if sources.is_empty() && !is_attacked {
-            let (path, message) =
-                (format!("decisions.{}", kind.name), format!("nothing of kind `{}` is ever proposed", kind.name));
-            found.push(Defect::new(
-                Flaw::UnreachableStage,
-                path,
-                message,
-                "give its stream `arrivals = \"1 per month\"`, or more",
-            ));
+            let message = format!("nothing of kind `{}` is ever proposed", kind.name);
+            let hint = "give its stream `arrivals = \"1 per month\"`, or more";
+            found.push(Defect::new(Flaw::UnreachableStage, format!("decisions.{}", kind.name), message, hint));
         }
         let ways: Vec<(CostBand, Vec<Option<Way>>)> =
             bands(&kind.route).into_iter().map(|band| (band, ways(&kind.route, band.cost()))).collect();

@@ -59,17 +59,14 @@ impl RouteWalk<'_> {
         let seats = self.world.seats();
         let row = seats.row(seats.row_of(self.source, at));
         let runs = row.body.map_or(&[][..], |body| seats.runs(body));
-        let own = runs.iter().zip(&row.groups).filter(|(run, _)| run.group == self.group);
+        let by_group = || runs.iter().zip(&row.groups);
+        let own = by_group().filter(|(run, _)| run.group == self.group);
         let own = own.map(|(_, facts)| facts.electorate).fold(Side::default(), |sum, side| sum + side);
         // No group can count on a panel that is drawn.
         let acts = if own.seats > 0 && self.scenario.panel(stage, 0).is_none() { &STANCES[..] } else { &STANCES[..1] };
         acts.iter().any(|act| {
             let acting: Vec<GroupFacts> = match objection_stands(stage, *act) || stage.mechanism.counts_groups() {
-                true => runs
-                    .iter()
-                    .zip(&row.groups)
-                    .map(|(run, facts)| group_facts_for_stance(facts, *act, run.group == self.group))
-                    .collect(),
+                true => by_group().map(|(run, facts)| group_facts_for_stance(facts, *act, run.group == self.group)).collect(),
                 false => Vec::new(),
             };
             let groups = if acting.is_empty() { &row.groups } else { &acting };
@@ -119,11 +116,6 @@ fn objection_stands(stage: &Stage, act: Stance) -> bool {
 /// A group of the electorate that acts as one; those that are not asked about support.
 fn group_facts_for_stance(facts: &GroupFacts, act: Stance, is_asked: bool) -> GroupFacts {
     let all_if = |holds: bool| if holds { facts.electorate } else { Side::default() };
-    let opposes = is_asked && act == Stance::Oppose;
-    GroupFacts {
-        objections: all_if(opposes),
-        approvals: all_if(!is_asked || act == Stance::Support),
-        refusals: all_if(opposes),
-        ..*facts
-    }
+    let against = all_if(is_asked && act == Stance::Oppose);
+    GroupFacts { objections: against, approvals: all_if(!is_asked || act == Stance::Support), refusals: against, ..*facts }
 }

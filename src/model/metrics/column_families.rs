@@ -146,9 +146,8 @@ impl Columns {
     pub fn of(scenario: &Scenario) -> Columns {
         let mut columns: Vec<Column> = all().map(Column::for_metric).collect();
         for family in families() {
-            columns.extend(
-                family.subject_names(scenario).iter().enumerate().map(|(row, name)| Column::for_family_member(family, row, name)),
-            );
+            let names = family.subject_names(scenario);
+            columns.extend(names.iter().enumerate().map(|(row, name)| Column::for_family_member(family, row, name)));
         }
         Columns(columns.into())
     }

@@ -29,9 +29,7 @@ impl Pivots {
 
     /// A proposal is decided; `counts`: whether decisions count yet.
     pub fn decide(&mut self, proposal: ProposalId, counts: bool) {
-        let undecided = std::mem::take(&mut self.undecided).into_iter();
-        let (mut parts, rest): (Vec<_>, Vec<_>) = undecided.partition(|(about, _)| *about == proposal);
-        self.undecided = rest;
+        let mut parts: Vec<_> = self.undecided.extract_if(.., |(about, _)| *about == proposal).collect();
         parts.sort_unstable();
         parts.dedup();
         for (_, row) in parts.into_iter().filter(|_| counts) {

@@ -16,11 +16,8 @@ pub fn plan_in_words(scenario: &Scenario) -> Option<(String, Vec<String>)> {
         all if all == seats => format!("all {} of the {people}", count(all)),
         _ => format!("{} of the {people}", count(seats)),
     };
-    let with = if adversary.plan.iter().any(|step| matches!(step, Move::Recruit(recruit) if recruit.if_left.is_none())) {
-        " with accomplices"
-    } else {
-        ""
-    };
+    let recruits = adversary.plan.iter().any(|step| matches!(step, Move::Recruit(recruit) if recruit.if_left.is_none()));
+    let with = if recruits { " with accomplices" } else { "" };
     let wording = Wording {
         money: &|amount| format::money(&scenario.currency, amount),
         votes: &|tokens| weight(tokens, scenario.per_token),

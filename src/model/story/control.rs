@@ -24,11 +24,8 @@ pub fn sentences(scenario: &Scenario, procedure: &Procedure) -> String {
             Basis::Mixed(mix) => mix.tokens.is_some_and(|part| part.num > 0),
             Basis::PerSeat | Basis::Contribution | Basis::Reputation => false,
         });
-    let market = if is_for_sale {
-        " That holds only for the holdings of the first run, if everybody votes and no votes are bought or borrowed."
-    } else {
-        ""
-    };
+    let caveat = " That holds only for the holdings of the first run, if everybody votes and no votes are bought or borrowed.";
+    let market = if is_for_sale { caveat } else { "" };
     let has_panel = procedure.control.as_ref().is_ok_and(|control| control.has_panel);
     let luck = if has_panel { " Fewer may be enough if they are the ones drawn." } else { "" };
     let lapsing: Vec<String> = procedure.bypassed.iter().map(|stage| scenario.called(&route[stage.idx()].name)).collect();

@@ -78,11 +78,11 @@ pub fn lines(scene: &Scene, party: PartyId, events: &[Event]) -> Vec<String> {
         }
     };
     say("reads", on(&|event| matches!(event, Event::Read(..))));
-    for (choice, verb) in
-        [(Ballot::Yes, "is for"), (Ballot::No, "is against"), (Ballot::Veto, "vetoes"), (Ballot::Abstain, "abstains on")]
-    {
+    let verbs = [(Ballot::Yes, "is for"), (Ballot::No, "is against"), (Ballot::Veto, "vetoes"), (Ballot::Abstain, "abstains on")];
+    for (choice, verb) in verbs {
         say(verb, on(&|event| matches!(event, Event::Voted(_, _, cast) if *cast == choice)));
     }
+    let money = |amount| scene.names.money(amount);
     for event in own() {
         let about = super::event_grouping::proposal(event).map(|p| scene.names.proposal(scene.world, p)).unwrap_or_default();
         match *event {
@@ -92,18 +92,14 @@ pub fn lines(scene: &Scene, party: PartyId, events: &[Event]) -> Vec<String> {
             Event::Judged(_, _, false, _) => said.push(format!("has its objection to {about} dismissed")),
             Event::GaveNotice(_, reason) => said.push(format!("gives notice: {}", words::reason(reason))),
             Event::TookBack(_) => said.push("withdraws its notice".to_owned()),
-            Event::Left(_, reason, amount) => {
-                said.push(format!("leaves with {}: {}", scene.names.money(amount), words::reason(reason)));
-            }
+            Event::Left(_, reason, amount) => said.push(format!("leaves with {}: {}", money(amount), words::reason(reason))),
             Event::Skipped(_) => said.push("withholds a payment that is due".to_owned()),
             Event::Drawn(..) => said.push(format!("is drawn for {about}")),
             Event::Warned(..) => said.push(format!("warns others that money from {about} would be diverted")),
             Event::Elected(_, body) => said.push(format!("is elected to {}", scene.names.body(body))),
             Event::Decisive(..) => said.push(format!("is decisive for {about}")),
-            Event::Staked(_, _, amount) => said.push(format!("stakes {} on {about}", scene.names.money(amount))),
-            Event::PaidBack(_, _, amount) => {
-                said.push(format!("is paid {} for what it staked on {about}", scene.names.money(amount)))
-            }
+            Event::Staked(_, _, amount) => said.push(format!("stakes {} on {about}", money(amount))),
+            Event::PaidBack(_, _, amount) => said.push(format!("is paid {} for what it staked on {about}", money(amount))),
             // What it read and voted is told above.
             _ => {}
         }

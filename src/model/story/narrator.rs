@@ -50,11 +50,7 @@ impl<'s> Teller<'s> {
             Focus::Everything => strands.iter().filter_map(|strand| summarise_strand(&scene, strand)).collect(),
             Focus::Proposal(_) => {
                 let chosen = strands.iter().find(|strand| strand.about.is_some() && strand.about == self.chosen);
-                chosen
-                    .and_then(|strand| narrate(&scene, strand, DetailLevel::Proposal))
-                    .map(capitalise_line)
-                    .into_iter()
-                    .collect()
+                Vec::from_iter(chosen.and_then(|strand| narrate(&scene, strand, DetailLevel::Proposal)).map(capitalise_line))
             }
             Focus::Party(party) => {
                 self.deeds.take_in(party, events);

@@ -99,12 +99,8 @@ fn describe_rule(scenario: &Scenario, route: &[Stage], stage: &Stage, who: &str)
     };
     let (told, blocked) = article(scenario, stage, who, on);
     let blocked = blocked.map_or_else(String::new, |enough| next_step_text(scenario, route, (stage, stage.on_block), &enough));
-    format!(
-        "{told}{}{blocked}{}{}",
-        heavier(scenario, stage),
-        describe_other_endings(scenario, route, stage),
-        describe_restrictions(scenario, stage)
-    )
+    let (endings, restrictions) = (describe_other_endings(scenario, route, stage), describe_restrictions(scenario, stage));
+    format!("{told}{}{blocked}{endings}{restrictions}", heavier(scenario, stage))
 }
 
 /// Who stays out, and how many requests there may be at a time.
@@ -132,24 +128,20 @@ fn describe_other_endings(scenario: &Scenario, route: &[Stage], stage: &Stage) -
 
 /// What the stage asks of whom, and what it takes to block.
 pub(super) fn article(scenario: &Scenario, stage: &Stage, who: &str, on: &str) -> (String, Option<String>) {
-    let time = |ticks| length(scenario.clock, ticks);
-    let money = |money| format::money(&scenario.currency, money);
     let body = if let Decider::Body(body) = stage.decider { Some(body) } else { None };
     let meets = body.and_then(|body| scenario.bodies[body.idx()].meets.as_ref()).filter(|_| stage.at_meeting);
     let meeting = meets.map_or_else(String::new, |meets| format!(" at {}", describe_meeting(scenario, meets, stage.decider)));
-    let (is_own_cell, is_final) = (stage.decider == Decider::OwnCell, stage.on_block == Next::Reject);
-    let seats = body.map_or(0, |body| scenario.bodies[body.idx()].seats(&scenario.groups));
     let article = Article {
         what: "it",
         votes: &|weight| units(weight.0 as f64 / scenario.per_vote(stage), "vote"),
         who,
         meeting: &meeting,
         on,
-        is_own_cell,
-        is_final,
-        seats,
-        time: &time,
-        money: &money,
+        is_own_cell: stage.decider == Decider::OwnCell,
+        is_final: stage.on_block == Next::Reject,
+        seats: body.map_or(0, |body| scenario.bodies[body.idx()].seats(&scenario.groups)),
+        time: &|ticks| length(scenario.clock, ticks),
+        money: &|amount| format::money(&scenario.currency, amount),
     };
     (stage.mechanism.article(&article), stage.mechanism.blocked_if(&article))
 }
@@ -170,9 +162,8 @@ pub(super) fn heavier(scenario: &Scenario, stage: &Stage) -> String {
         Basis::Reputation => by("reputation"),
         Basis::PerSeat | Basis::Mixed(_) => "; some have more votes than others".to_owned(),
     };
-    more + &weighting
-        .cap
-        .map_or_else(String::new, |cap| format!(", but no holding counts beyond {} of all that is held", part(cap)))
+    let cap = weighting.cap.map(|cap| format!(", but no holding counts beyond {} of all that is held", part(cap)));
+    more + &cap.unwrap_or_default()
 }
 
 /// `a weekly meeting`, `a meeting every 10 days`; with how much it deals with, where that may be too little, and how many must come.

@@ -9,7 +9,7 @@ use folkmoot_base::units::{ProposalId, Tick};
 
 /// Proposals by how they ended, and the money.
 pub fn of_run(scene: &Scene) -> Vec<String> {
-    let world = scene.world;
+    let (world, scenario) = (scene.world, scene.names.scenario);
     let table = world.proposals();
     let n = |wanted: &dyn Fn(usize) -> bool| {
         u32::try_from((0..table.count()).filter(|row| wanted(*row)).count()).expect("proposals are counted in u32")
@@ -21,19 +21,13 @@ pub fn of_run(scene: &Scene) -> Vec<String> {
     let endings = [Outcome::Executed, Outcome::Unfunded, Outcome::Rejected, Outcome::Lapsed, Outcome::Withdrawn];
     let mut parts: Vec<String> = endings.into_iter().filter_map(ended).collect();
     let open = n(&|row| table.outcome()[row].is_none());
-    if open > 0 {
-        parts.push(format!("{open} still open"));
-    }
-    let is_paid_at_once =
-        |row: usize| scene.names.scenario.sources[table.source()[row].idx()].pays == crate::scenario::Pays::AtOnce;
-    let done = n(&|row| {
-        table.completed()[row] != Tick::NEVER || is_paid_at_once(row) && table.outcome()[row] == Some(Outcome::Executed)
-    });
-    let all = counted(n(&|_| true), "proposal");
+    parts.extend((open > 0).then(|| format!("{open} still open")));
     let executed = |row: usize| table.outcome()[row] == Some(Outcome::Executed);
+    let is_paid_at_once = |row: usize| scenario.sources[table.source()[row].idx()].pays == crate::scenario::Pays::AtOnce;
+    let done = n(&|row| table.completed()[row] != Tick::NEVER || is_paid_at_once(row) && executed(row));
+    let all = counted(n(&|_| true), "proposal");
     let stopped = |row: usize| matches!(table.outcome()[row], Some(Outcome::Rejected | Outcome::Lapsed | Outcome::Withdrawn));
     // Errors are counted as metrics count them: after the warm-up, and where the longest way through the route had time.
-    let scenario = scene.names.scenario;
     let settled = |row: usize| {
         let p = ProposalId(u32::try_from(row).expect("proposals are counted in u32"));
         let longest = scenario.longest_route(&scenario.kinds[world.kind_of(p).idx()]);
@@ -73,11 +67,9 @@ pub fn of_proposal(scene: &Scene, p: ProposalId) -> Vec<String> {
     let Scene { names, world, .. } = *scene;
     let (table, at, clock) = (world.proposals(), p.idx(), names.scenario.clock);
     let name = names.proposal(world, p);
+    let elapsed = |until: Tick| after(clock, until.since(table.submitted()[at]));
     let end = match table.outcome()[at] {
-        Some(outcome) => {
-            let time = after(clock, table.decided()[at].since(table.submitted()[at]));
-            format!("{} {time}", words::outcome(outcome))
-        }
+        Some(outcome) => format!("{} {}", words::outcome(outcome), elapsed(table.decided()[at])),
         None => "still open at the end".to_owned(),
     };
     let done = match (table.completed()[at], table.outcome()[at]) {
@@ -85,10 +77,9 @@ pub fn of_proposal(scene: &Scene, p: ProposalId) -> Vec<String> {
             ", not delivered by the end".to_owned()
         }
         (Tick::NEVER, _) => String::new(),
-        (done, _) => format!(", delivered {}", after(clock, done.since(table.submitted()[at]))),
+        (done, _) => format!(", delivered {}", elapsed(done)),
     };
-    let line = format!("{name}: {end}{done}; {}.", assess_decision(scene, p));
-    vec![line, about(names, world, p)]
+    vec![format!("{name}: {end}{done}; {}.", assess_decision(scene, p)), about(names, world, p)]
 }
 
 /// Whether that was right.

@@ -147,23 +147,15 @@ fn power_shift_text(scenarios: [&Scenario; 2], kinds: [KindId; 2], band: CostBan
     let team = (0..2).find_map(|side| Some(format!(", for a proposal from {}", clerks[side].the(ways[side]?.own?))));
     let indices = |side: usize| {
         let (scenario, shares) = (scenarios[side], ways[side]?.by_group(scenarios[side])?);
-        Some(
-            shares
-                .into_iter()
-                .enumerate()
-                .map(|(at, share)| (&scenario.groups[at].name, scenario.people(at), share))
-                .collect::<Vec<_>>(),
-        )
+        let named = |(at, share): (usize, Estimate)| (&scenario.groups[at].name, scenario.people(at), share);
+        Some(shares.into_iter().enumerate().map(named).collect::<Vec<_>>())
     };
     let power = indices(0).zip(indices(1)).map(|(old, new)| {
         let moved = pair_up([&old, &new], |group| group.0).into_iter().filter_map(|pair| {
             let [old, new] = pair.map(|group| group.map_or(Estimate::exact(0.0), |group| group.2));
             let (group, is_exact) = (pair[1].or(pair[0])?.1.clone(), [old, new].map(|share| share.low >= share.high));
-            ((new.low - old.high).max(old.low - new.high) > ROUNDING_TOLERANCE).then_some(PowerShift {
-                group,
-                share: [old.value, new.value],
-                is_exact,
-            })
+            let has_moved = (new.low - old.high).max(old.low - new.high) > ROUNDING_TOLERANCE;
+            has_moved.then_some(PowerShift { group, share: [old.value, new.value], is_exact })
         });
         let mut moved: Vec<PowerShift> = moved.collect();
         moved.sort_by_key(|group| ((group.share[0] - group.share[1]) / ROUNDING_TOLERANCE).round() as i64);

@@ -116,14 +116,12 @@ impl TextRenderer<'_> {
     /// `above €2 000 and up to €10 000`; `None` for any cost.
     pub(super) fn costs(&self, above: Option<Money>, at_most: Option<Money>) -> Option<String> {
         match (above, at_most) {
-            (Some(Money(0)), None) => return Some("for money".to_owned()),
-            (None, Some(Money(0))) => return Some("without a cost".to_owned()),
-            _ => {}
+            (Some(Money(0)), None) => Some("for money".to_owned()),
+            (None, Some(Money(0))) => Some("without a cost".to_owned()),
+            (Some(above), Some(most)) => Some(format!("above {} and up to {}", self.money(above), self.money(most))),
+            (Some(above), None) => Some(format!("above {}", self.money(above))),
+            (None, most) => most.map(|most| format!("up to {}", self.money(most))),
         }
-        let limits = [("above", above), ("up to", at_most)].into_iter();
-        limits
-            .filter_map(|(word, limit)| Some(format!("{word} {}", self.money(limit?))))
-            .reduce(|low, high| format!("{low} and {high}"))
     }
 
     /// Who decides, and how many they are; 0 where that depends on who asks.

@@ -141,10 +141,8 @@ impl TextRenderer<'_> {
             let is_fork = outlets.values().any(|other| other.iter().any(|range| !ranges.contains(range)));
             let costs = ranges.chunk_by(|one, next| one + 1 == *next).filter(|_| is_fork).filter_map(|run| {
                 let last = run[run.len() - 1];
-                self.costs(
-                    run[0].checked_sub(1).filter(|below| Some(*below) >= cheapest).map(|below| tops[below]),
-                    (last + 1 < tops.len()).then(|| tops[last]),
-                )
+                let above = run[0].checked_sub(1).filter(|below| Some(*below) >= cheapest).map(|below| tops[below]);
+                self.costs(above, (last + 1 < tops.len()).then(|| tops[last]))
             });
             let label: Vec<String> = case.into_iter().chain(costs.reduce(|low, high| format!("{low}, or {high}"))).collect();
             Some(Arrow { passes: ending == 0, label: label.join(", "), to })

@@ -17,7 +17,7 @@ impl TextRenderer<'_> {
         let all: Vec<String> = (0..groups.len()).map(|group| self.describe_group(group)).collect();
         let holdings = groups.iter().zip(&all).map(|(group, who)| (group.name.as_str(), self.holdings_clause(group, who)));
         let roll = match &groups[..] {
-            [only] => format!("the organisation has {}", headcount(only.count)),
+            [only] => format!("the organisation has {}", counted(only.count, "member")),
             _ => format!("the organisation consists of {}", list(&all)),
         };
         Chapter::of("Members", [("", Prose::of(roll))].into_iter().chain(holdings))
@@ -59,22 +59,17 @@ impl TextRenderer<'_> {
             let pledge = pledge(group.members.iter().any(|member| member.pledge.is_some()));
             let tokens = tokens(group.members.iter().any(|member| member.tokens.is_some()));
             let each = if is_plural(who) { "each of" } else { "each member of" };
-            Prose::default().and_any(brings(
-                if group.count == 1 { who.to_owned() } else { format!("{each} {who}") },
-                pledge,
-                tokens,
-            ))
+            let subject = if group.count == 1 { who.to_owned() } else { format!("{each} {who}") };
+            Prose::default().and_any(brings(subject, pledge, tokens))
         };
         if holdings.0.is_empty() {
             return holdings;
         }
         let tranches = group.tranches.filter(|tranches| tranches.count > 1);
         let earmark = group.earmark.map(|cell| self.the(self.scenario.cells[cell.idx()].body));
-        holdings
-            .and_any(
-                tranches.map(|of| format!("the pledge is paid in {}, one every {}", counted(of.count, "equal part"), of.every)),
-            )
-            .and_any(earmark.map(|team| format!("it is earmarked for {team}")))
+        let schedule =
+            tranches.map(|of| format!("the pledge is paid in {}, one every {}", counted(of.count, "equal part"), of.every));
+        holdings.and_any(schedule).and_any(earmark.map(|team| format!("it is earmarked for {team}")))
     }
 
     fn body_clause(&self, id: BodyId) -> Prose {
@@ -87,7 +82,7 @@ impl TextRenderer<'_> {
             _ if body.elected.is_some() => format!("the seats of the {name} are open to {}", list(&groups)),
             (true, true) => format!("{} form a body", so_many(&name, n)),
             (true, false) if n == 1 && !name.ends_with("team") => format!("the {name} is an office of one person"),
-            (true, false) => format!("the {name} has {}", headcount(n)),
+            (true, false) => format!("the {name} has {}", counted(n, "member")),
             (false, true) => format!("the body of {name} consists of {}", list(&groups)),
             (false, false) => format!("the {name} consists of {}", list(&groups)),
         };
@@ -95,15 +90,12 @@ impl TextRenderer<'_> {
             Prose::of(format!("its budget is topped up to {} every {}", self.money(budget.amount), budget.every))
                 .and("what it decides alone is paid from that budget if it fits, and otherwise from the uncommitted money")
         });
+        let attendees = if body.elected.is_some() { "those in office" } else { "the members" };
         Prose::of(seats)
             .and_any(body.federation.as_ref().map(|federation| federation.provision(&groups)))
             .then(body.elected.as_ref().map(|election| election.provisions(&self.the(election.by), &|length| self.time(length))))
             .and_any(body.drawn.map(|n| format!("for each proposal, {} of them must be drawn by lot to decide", count(n))))
-            .then(
-                body.meets.as_ref().map(|meets| {
-                    self.meetings_clause(meets, if body.elected.is_some() { "those in office" } else { "the members" })
-                }),
-            )
+            .then(body.meets.as_ref().map(|meets| self.meetings_clause(meets, attendees)))
             .then(budget)
     }
 
@@ -114,8 +106,4 @@ impl TextRenderer<'_> {
             .and(meets.quorum.map_or_else(|| "it has no quorum".to_owned(), quorum))
             .and_any(meets.slots.map(slots))
     }
-}
-
-fn headcount(n: u32) -> String {
-    format!("{} member{}", count(n), if n == 1 { "" } else { "s" })
 }

@@ -61,10 +61,8 @@ impl TextRenderer<'_> {
 
     /// Of teams that decide for themselves, one stands for all.
     fn describe_control(&self, procedure: &Procedure, has_peers: bool) -> String {
-        let example = procedure
-            .own
-            .filter(|_| has_peers && procedure.proposer.is_none())
-            .map(|own| format!("Take a proposal from {}. ", self.the(own)));
+        let team = procedure.own.filter(|_| has_peers && procedure.proposer.is_none());
+        let example = team.map(|own| format!("Take a proposal from {}. ", self.the(own)));
         example.unwrap_or_default() + &sentences(self.scenario, procedure)
     }
 
@@ -89,14 +87,9 @@ impl TextRenderer<'_> {
                 Prose::of(format!("no step applies, so a proposal is accepted at once{but}"))
             }
             Ok(worst) if !unless.is_empty() => {
-                let cost = if recesses.is_empty() {
-                    String::new()
-                } else {
-                    format!(": each missed meeting adds {}", joined(&recesses, "or"))
-                };
-                soonest
-                    .and(format!("if nothing holds it up, it is decided {}", when("within", worst)))
-                    .and(format!("but the wait has no limit if {}{cost}", joined(&unless, "or")))
+                let cost = (!recesses.is_empty()).then(|| format!(": each missed meeting adds {}", joined(&recesses, "or")));
+                let caveat = format!("but the wait has no limit if {}{}", joined(&unless, "or"), cost.unwrap_or_default());
+                soonest.and(format!("if nothing holds it up, it is decided {}", when("within", worst))).and(caveat)
             }
             Ok(worst) if best == Some(worst) => {
                 Prose::of(format!("a proposal that succeeds is accepted {}", when("after exactly", worst)))
