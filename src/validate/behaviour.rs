@@ -36,9 +36,7 @@ fn volunteer_dilemma(given: &Input) -> Result<Value, VectorError> {
 fn threshold_volunteer(given: &Input) -> Result<Value, VectorError> {
     let (n, needed) = (given.get("n")?.count()?, given.get("needed")?);
     let k = needed.count()?;
-    if k == 0 || k > n {
-        return Err(needed.refused("at least one and at most all", "otherwise no member is ever pivotal"));
-    }
+    needed.require((1..=n).contains(&k), "at least one and at most all", "otherwise no member is ever pivotal")?;
     let found = volunteers::threshold_volunteers(n, k, given.get("cost_over_benefit")?.real()?);
     Ok(json!({
         "interior_equilibria": found.each,
@@ -62,9 +60,7 @@ fn granovetter_normal(given: &Input) -> Result<Value, VectorError> {
     let mean = given.get("mean")?;
     let (value, sds) = (mean.real()?, given.get("sds")?.each(Input::real)?);
     let whole = if value > 1.0 { 100.0 } else { 1.0 };
-    if !(0.0..whole).contains(&value) || value <= 0.0 {
-        return Err(mean.refused("a mean strictly between 0 % and 100 %", "25 % is 0.25, or 25"));
-    }
+    mean.require(value > 0.0 && value < whole, "a mean strictly between 0 % and 100 %", "25 % is 0.25, or 25")?;
     let fixed: Vec<f64> = sds.iter().map(|sd| whole * cascade::joined_share(value / whole, sd / whole)).collect();
     Ok(json!({ "critical_sd": whole * cascade::critical_sd(value / whole), "fixed_points": fixed }))
 }
@@ -78,9 +74,7 @@ fn degroot(given: &Input) -> Result<Value, VectorError> {
         .ok_or_else(|| trust.refused("a square matrix with rows that sum to 1 and a unique limit", hint))?;
     let first = given.get("x0")?;
     let opinions = first.each(Input::real)?;
-    if opinions.len() != found.len() {
-        return Err(first.refused("one opinion for each row", "give as many opinions as the matrix has rows"));
-    }
+    first.require(opinions.len() == found.len(), "one opinion for each row", "give as many opinions as the matrix has rows")?;
     let consensus: f64 = found.iter().zip(&opinions).map(|(share, opinion)| share.value() * opinion).sum();
     Ok(json!({ "influence": found.iter().map(Fraction::to_string).collect::<Vec<String>>(), "consensus": consensus }))
 }
@@ -88,14 +82,12 @@ fn degroot(given: &Input) -> Result<Value, VectorError> {
 fn hegselmann_krause(given: &Input) -> Result<Value, VectorError> {
     const MAX_STEPS: usize = 100_000;
     let update = given.get("update")?;
-    if !update.text()?.starts_with("synchronous") {
-        return Err(update.refused("a synchronous update", "all members must update at the same time"));
-    }
+    let is_synchronous = update.text()?.starts_with("synchronous");
+    update.require(is_synchronous, "a synchronous update", "all members must update at the same time")?;
     let first = given.get("x0")?.each(Input::signed)?;
-    let reach = given.get("confidence")?;
-    let reach = Some(reach.signed()?)
-        .filter(|reach| !reach.negative)
-        .ok_or_else(|| reach.refused("a number of at least 0", "this input is a distance"))?;
+    let confidence = given.get("confidence")?;
+    let reach = confidence.signed()?;
+    confidence.require(!reach.negative, "a number of at least 0", "this input is a distance")?;
     // Everything in one common unit.
     let unit = first.iter().map(|opinion| opinion.den).chain([reach.den]).fold(BigUint::from(1_u8), |unit, den| {
         let den = BigUint::from(den);

@@ -29,11 +29,8 @@ pub(super) const KINDS: &[Kind] = &[
 
 /// Two lists of the same members.
 fn zip_member_lists<A: Copy, B: Copy>(given: &Input, a: &[A], b: &[B]) -> Result<Vec<(A, B)>, VectorError> {
-    if a.len() == b.len() {
-        Ok(a.iter().copied().zip(b.iter().copied()).collect())
-    } else {
-        Err(given.refused("lists of the same length", "each list needs one entry per member"))
-    }
+    given.require(a.len() == b.len(), "lists of the same length", "each list needs one entry per member")?;
+    Ok(a.iter().copied().zip(b.iter().copied()).collect())
 }
 
 fn optimistic_review_form(given: &Input) -> Result<Value, VectorError> {
@@ -146,14 +143,10 @@ fn review_window(given: &Input) -> Result<Value, VectorError> {
 }
 
 fn read_meetings(given: &Input) -> Result<Meetings, VectorError> {
-    let slots = given.get("capacity_per_meeting")?;
-    Ok(Meetings {
-        every: given.get("period")?.amount()?,
-        slots: Some(slots.count()?)
-            .filter(|slots| *slots > 0)
-            .ok_or_else(|| slots.refused("at least 1", "a meeting with no slots never clears the queue"))?,
-        rate: given.get("arrival_rate")?.amount()?,
-    })
+    let capacity = given.get("capacity_per_meeting")?;
+    let (every, slots) = (given.get("period")?.amount()?, capacity.count()?);
+    capacity.require(slots > 0, "at least 1", "a meeting with no slots never clears the queue")?;
+    Ok(Meetings { every, slots, rate: given.get("arrival_rate")?.amount()? })
 }
 
 fn periodic_meeting(given: &Input) -> Result<Value, VectorError> {

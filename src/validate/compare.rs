@@ -53,24 +53,14 @@ fn collect_mismatches(key: &str, expected: &Value, got: Option<&Value>, vector: 
             }
         }
         (_, Some(got)) if scalars_match(expected, got, vector.tolerance) => {}
-        _ => missed.push(Mismatch {
-            id: vector.id.clone(),
-            key: key.to_owned(),
-            expected: expected.clone(),
-            got: got.cloned(),
-            source: vector.source.clone(),
-        }),
+        _ => missed.push(Mismatch::new(vector, key.to_owned(), expected.clone(), got.cloned())),
     }
 }
 
 /// Whether two single values are the same, numbers within the tolerance. Whole numbers and fractions are compared as such.
 fn scalars_match(expected: &Value, got: &Value, tolerance: Tolerance) -> bool {
-    if expected == got {
-        return true;
-    }
-    if let (Some(expected), Some(got)) = (exact_numbers::signed_from_json(expected), exact_numbers::signed_from_json(got))
-        && expected == got
-    {
+    let exact = exact_numbers::signed_from_json(expected);
+    if expected == got || (exact.is_some() && exact == exact_numbers::signed_from_json(got)) {
         return true;
     }
     let (Some(expected), Some(got)) = (exact_numbers::float_from_json(expected), exact_numbers::float_from_json(got)) else {

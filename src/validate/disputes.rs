@@ -27,9 +27,8 @@ fn reality_eth_question(given: &Input) -> Result<Value, VectorError> {
         let who = people.number(entry.get("who")?.text()?);
         let bond = entry.get("bond")?;
         let answer = Answer { who, answer: answers.number(entry.get("answer")?.text()?), bond: bond.tokens()? };
-        if answer.bond < history.last().map_or(1, |last| 2 * last.bond) {
-            return Err(bond.refused("a bond of at least twice the last one", "the contract rejects smaller bonds"));
-        }
+        let min_bond = history.last().map_or(1, |last| 2 * last.bond);
+        bond.require(answer.bond >= min_bond, "a bond of at least twice the last one", "the contract rejects smaller bonds")?;
         history.push(answer);
     }
     let last = answers.number(given.get("final_answer")?.text()?);

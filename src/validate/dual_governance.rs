@@ -33,10 +33,9 @@ fn read_config(given: &Input) -> Result<Config, VectorError> {
         withdraw_growth: seconds("withdraw_growth_s")?,
         proposal_min_timelock: seconds("proposal_min_timelock_s")?,
     };
-    if read.first_seal >= read.second_seal || read.min_duration >= read.max_duration {
-        let expected = "a first seal below the second, and a minimum duration below the maximum";
-        return Err(config.refused(expected, "the contract rejects such a configuration"));
-    }
+    let is_ordered = read.first_seal < read.second_seal && read.min_duration < read.max_duration;
+    let expected = "a first seal below the second, and a minimum duration below the maximum";
+    config.require(is_ordered, expected, "the contract rejects such a configuration")?;
     Ok(read)
 }
 

@@ -107,11 +107,8 @@ impl<'v> Proposal<'v> {
             weight_scaling::ranks([yes, no, yes + abstain, *quorum, super_quorum.unwrap_or(0)]);
         let early = super_quorum.map_or(Early::Never, |_| Early::Super(Ratio { num: enough.0, den: MAX_RANK }));
         let vote = Vote { early, late: self.late, ..Vote::plain(Some(self.period), rule(quorum), Majority::Half) };
-        let count = Count {
-            yes: external_votes::side(yes),
-            no: external_votes::side(no),
-            abstain: external_votes::side(Weight(not_against.0 - yes.0)),
-        };
+        let [yes, no, abstain] = [yes, no, Weight(not_against.0 - yes.0)].map(external_votes::side);
+        let count = Count { yes, no, abstain };
         let everybody = Side { seats: u32::MAX, weight: Weight(MAX_RANK) };
         let elapsed = ticks(now.saturating_sub(self.snapshot.saturating_add(1)));
         (vote, Facts { elapsed, count, memory: self.memory, tabled: false, ..Facts::all_spoken(everybody) })
@@ -202,13 +199,11 @@ const PERCENT: u64 = 100;
 fn openzeppelin_trace(given: &Input) -> Result<Value, VectorError> {
     let (params, accounts) = (given.get("params")?, Accounts::read(given)?);
     let tokens = |key: &str| params.optional(key, Input::tokens);
+    let whole = |key: &str| params.optional(key, Input::whole);
     let (fixed, super_quorum) = (tokens("quorum_abs")?, tokens("super_quorum_abs")?);
     // A file may state the supply even where a fixed quorum makes it irrelevant.
     tokens("supply_at_snapshot")?;
-    let share = Ratio::new(
-        params.optional("quorum_num", Input::whole)?.unwrap_or(0),
-        params.optional("quorum_den", Input::whole)?.unwrap_or(PERCENT),
-    );
+    let share = Ratio::new(whole("quorum_num")?.unwrap_or(0), whole("quorum_den")?.unwrap_or(PERCENT));
     let share = share.ok_or_else(|| params.refused("a `quorum_den` above 0", "OpenZeppelin's own is 100"))?;
     let quorum = match fixed {
         Some(votes) => votes,
@@ -219,8 +214,7 @@ fn openzeppelin_trace(given: &Input) -> Result<Value, VectorError> {
         }
     };
     let rule = |votes: Weight| Quorum::ForAndAbstain(Ratio { num: votes.0, den: MAX_RANK });
-    let late =
-        params.optional("late_quorum_extension", Input::whole)?.map_or(Late::Never, |time| Late::QuorumExtends(ticks(time)));
+    let late = whole("late_quorum_extension")?.map_or(Late::Never, |time| Late::QuorumExtends(ticks(time)));
     Proposal::new(given, Thresholds { quorum, rule, super_quorum }, late)?.replay_events(given, &accounts)
 }
 

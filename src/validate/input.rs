@@ -75,6 +75,11 @@ impl<'v> Input<'v> {
         malformed(&self.place, &describe_value(Some(self.value)), expected, hint)
     }
 
+    /// Returns an error at this place unless the condition holds.
+    pub fn require(&self, condition: bool, expected: &str, hint: &str) -> Result<(), VectorError> {
+        if condition { Ok(()) } else { Err(self.refused(expected, hint)) }
+    }
+
     fn type_error(&self, expected: &str) -> VectorError {
         self.refused(expected, SHAPES_HINT)
     }

@@ -95,6 +95,12 @@ pub struct Mismatch {
     pub source: String,
 }
 
+impl Mismatch {
+    fn new(vector: &Vector, key: String, expected: Value, got: Option<Value>) -> Mismatch {
+        Mismatch { id: vector.id.clone(), key, expected, got, source: vector.source.clone() }
+    }
+}
+
 /// How the vectors of one kind fared.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Coverage {
@@ -197,13 +203,8 @@ impl Coverage {
 
 /// A run that does not agree with the closed form.
 fn simulation_mismatch(vector: &Vector, observed: &Observation) -> Mismatch {
-    Mismatch {
-        id: vector.id.clone(),
-        key: format!("{} of a run, n = {}", observed.key, observed.n),
-        expected: json!(observed.expected),
-        got: Some(json!(observed.mean)),
-        source: vector.source.clone(),
-    }
+    let key = format!("{} of a run, n = {}", observed.key, observed.n);
+    Mismatch::new(vector, key, json!(observed.expected), Some(json!(observed.mean)))
 }
 
 fn unknown_kind(place: &str, kind: &str) -> VectorError {

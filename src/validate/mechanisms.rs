@@ -42,11 +42,8 @@ struct Stake {
 
 /// Stakes of delegates, then those that they are trusted with.
 fn read_stakes(given: &Input) -> Result<Vec<Stake>, VectorError> {
-    let votes = given.get("votes")?.entries()?;
-    let votes = votes
-        .into_iter()
-        .map(|(name, vote)| Ok((name, vote.word(BALLOT_SLOTS)?)))
-        .collect::<Result<BTreeMap<_, _>, VectorError>>()?;
+    let votes = given.get("votes")?.entries()?.into_iter().map(|(name, vote)| Ok((name, vote.word(BALLOT_SLOTS)?)));
+    let votes = votes.collect::<Result<BTreeMap<_, _>, VectorError>>()?;
     let delegates = given.get("delegates")?.entries()?;
     let own = |(name, own): &(&str, Input)| Ok(Stake { amount: own.tokens()?, vote: votes.get(name).copied(), delegate: None });
     let mut stakes = delegates.iter().map(own).collect::<Result<Vec<Stake>, VectorError>>()?;
@@ -211,9 +208,7 @@ fn pro_rata(given: &Input) -> Result<Value, VectorError> {
     let treasury = given.get("treasury")?.each(Input::tokens)?;
     let (burn, total) = (given.get("burn")?, given.get("total_shares_and_loot")?.tokens()?);
     let burnt = burn.tokens()?;
-    if burnt > total {
-        return Err(burn.refused("at most all shares and loot", "more cannot be burnt"));
-    }
+    burn.require(burnt <= total, "at most all shares and loot", "more cannot be burnt")?;
     let paid: Vec<u128> = treasury.iter().map(|balance| part_of(*balance, burnt, total)).collect();
     let left: Vec<Value> = treasury.iter().zip(&paid).map(|(had, paid)| long(had - paid)).collect();
     Ok(json!({ "payout": paid.into_iter().map(long).collect::<Vec<Value>>(), "treasury_after": left }))

@@ -107,8 +107,7 @@ fn grouped_game(given: &Input) -> Result<Value, VectorError> {
 
 fn double_majority(given: &Input) -> Result<Value, VectorError> {
     let populations = given.get("populations")?.wholes()?;
-    let total = populations.iter().copied().fold(0, u64::saturating_add);
-    let quota = given.get("population_share")?.exact()?.ceil_of(total);
+    let quota = given.get("population_share")?.exact()?.ceil_of(populations.iter().sum());
     let needed = given.get("states_needed")?.count()? as usize;
     let alone = given.optional("states_alone", Input::count)?.map(|heads| heads as usize);
     let game = Game::double_majority(&populations, needed, quota.into(), alone).map_err(|error| {

@@ -49,12 +49,10 @@ pub fn read(text: &str) -> Result<Vec<Vector>, VectorError> {
     serde_json::from_str::<IgnoredAny>(text).map_err(unread)?;
     let file: Value = serde_json::from_str(&exact_numbers::keep_long_numbers(text)).map_err(unread)?;
     let hint = "the vectors of this version are written for schema `folkmoot-vectors/1`";
-    match file.get("schema").and_then(Value::as_str) {
-        Some(SCHEMA) => {}
-        other => {
-            let found = other.map_or("none".to_owned(), |schema| format!("`{schema}`"));
-            return Err(malformed("schema", &found, &format!("`{SCHEMA}`"), hint));
-        }
+    let schema = file.get("schema").and_then(Value::as_str);
+    if schema != Some(SCHEMA) {
+        let found = schema.map_or("none".to_owned(), |schema| format!("`{schema}`"));
+        return Err(malformed("schema", &found, &format!("`{SCHEMA}`"), hint));
     }
     let list = file.get("vectors").and_then(Value::as_array);
     let list = list.ok_or_else(|| malformed("vectors", &describe_value(file.get("vectors")), "a list of vectors", hint))?;
@@ -70,14 +68,8 @@ fn parse_vector(idx: usize, entry: &Value) -> Result<Vector, VectorError> {
         Some(id) => format!("vectors[{idx}] ({id})"),
         None => format!("vectors[{idx}]"),
     };
-    let part = |key: &str, what: &str| {
-        malformed(
-            &format!("{place}.{key}"),
-            &describe_value(entry.get(key)),
-            what,
-            "every vector has id, kind, inputs, expected and tolerance",
-        )
-    };
+    let hint = "every vector has id, kind, inputs, expected and tolerance";
+    let part = |key: &str, what: &str| malformed(&format!("{place}.{key}"), &describe_value(entry.get(key)), what, hint);
     let text = |key: &str| entry.get(key).and_then(Value::as_str).map(str::to_owned).ok_or_else(|| part(key, "text"));
     let object = |key: &str| entry.get(key).and_then(Value::as_object).cloned().ok_or_else(|| part(key, "an object"));
     let expected = object("expected")?;
@@ -109,14 +101,9 @@ fn parse_tolerance(entry: &Map<String, Value>) -> Option<Tolerance> {
 
 /// A value as a message tells it.
 pub(super) fn describe_value(value: Option<&Value>) -> String {
-    value.map_or_else(
-        || "nothing".to_owned(),
-        |value| {
-            let text = value.to_string();
-            let start: String = text.chars().take(60).collect();
-            if start.len() < text.len() { format!("`{start}...`") } else { format!("`{text}`") }
-        },
-    )
+    let Some(text) = value.map(Value::to_string) else { return "nothing".to_owned() };
+    let start: String = text.chars().take(60).collect();
+    if start.len() < text.len() { format!("`{start}...`") } else { format!("`{text}`") }
 }
 
 /// An error at a place.

@@ -289,12 +289,8 @@ fn dynamic_quorum(given: &Input) -> Result<Value, VectorError> {
 }
 
 fn fork(given: &Input) -> Result<Value, VectorError> {
-    let tokens = |key: &str| given.get(key)?.tokens();
-    let fork = Fork {
-        adjusted_supply: tokens("adjusted_supply")?,
-        in_escrow: tokens("in_escrow")?,
-        threshold_bps: given.get("threshold_bps")?.whole()?,
-    };
-    let sent = fork.sent(tokens("treasury")?);
+    let [adjusted_supply, in_escrow] = given.tokens_at(["adjusted_supply", "in_escrow"])?;
+    let fork = Fork { adjusted_supply, in_escrow, threshold_bps: given.get("threshold_bps")?.whole()? };
+    let sent = fork.sent(given.get("treasury")?.tokens()?);
     Ok(json!({ "threshold": long(fork.threshold()), "can_execute": fork.executable(), "sent_to_fork": long(sent) }))
 }

@@ -22,11 +22,6 @@ pub(super) const KINDS: &[Kind] = &[
     Kind::rule("stakeholder_quorum.optimism", stakeholder_quorum),
 ];
 
-/// A review in which enough weight stops.
-fn optimistic_rule(window: Ticks, objections: Objections, bites: Bites) -> Optimistic {
-    Optimistic { bites, ..Optimistic::of(window, objections) }
-}
-
 /// What a review says after so much time, with these objections.
 fn verdict_after(rule: &Optimistic, elapsed: Ticks, objections: Weight, all: Weight) -> Verdict {
     rule.verdict(&Facts { elapsed, objections: external_votes::side(objections), ..Facts::all_spoken(external_votes::side(all)) })
@@ -48,11 +43,10 @@ fn aragon_veto<'v>(given: &Input<'v>) -> Result<Value, VectorError> {
     let whole = |key: &str| given.get(key)?.whole();
     let (power, num, start, end) =
         (given.get("total_power")?.tokens()?, whole("min_veto_ratio_ppm")?, whole("start")?, whole("end")?);
-    if power == 0 || !(1..=MILLION).contains(&num) {
-        return Err(given.refused("voting power above 0 and a ratio from 1 to 1000000", "the contract rejects other values"));
-    }
+    let is_valid = power > 0 && (1..=MILLION).contains(&num);
+    given.require(is_valid, "voting power above 0 and a ratio from 1 to 1000000", "the contract rejects other values")?;
     let (share, window) = (Ratio { num, den: MILLION }, ticks(end.saturating_sub(start)));
-    let rule = optimistic_rule(window, Objections::Weight(share), Bites::AtEnd);
+    let rule = Optimistic { bites: Bites::AtEnd, ..Optimistic::of(window, Objections::Weight(share)) };
     let verdict = |elapsed: Ticks, tally: u128| {
         let [tally, all] = weight_scaling::fraction(given, share, [tally, power]).expect("the share has six decimals");
         verdict_after(&rule, elapsed, tally, all)
@@ -103,7 +97,7 @@ fn snapshot_x_status(given: &Input) -> Result<Value, VectorError> {
     let whole = |key: &str| given.get(key)?.whole();
     let (now, start, min_end, end) = (whole("t")?, whole("start")?, whole("min_end")?, whole("max_end")?);
     let [quorum, against] = weight_scaling::ranks(given.tokens_at(["quorum", "votes_against"])?);
-    let rule = optimistic_rule(ticks(end.saturating_sub(start)), Objections::Votes(quorum), Bites::AtOnce);
+    let rule = Optimistic { bites: Bites::AtOnce, ..Optimistic::of(ticks(end.saturating_sub(start)), Objections::Votes(quorum)) };
     Ok(json!({ "status": match verdict_after(&rule, ticks(now.saturating_sub(start)), against, against) {
         Verdict::Block => "Rejected",
         _ if now < start => "VotingDelay",
@@ -127,9 +121,10 @@ fn stakeholder_veto(given: &Input) -> Result<Value, VectorError> {
         Ok(GroupFacts { electorate, objections, ..GroupFacts::default() })
     };
     let groups = shares.iter().map(group).collect::<Result<Vec<GroupFacts>, VectorError>>()?;
-    let tiers = VETO_THRESHOLD_TIERS[usize::from(given.get("appeal_round")?.boolean()?)];
+    let percents = VETO_THRESHOLD_TIERS[usize::from(given.get("appeal_round")?.boolean()?)];
     let tier = |(count, percent): (u32, u64)| GroupTier { count, each: Ratio { num: percent, den: 100 } };
-    let rule = optimistic_rule(Ticks(1), Objections::Groups((2..).zip(tiers).map(tier).collect()), Bites::AtEnd);
+    let tiers = (2..).zip(percents).map(tier).collect();
+    let rule = Optimistic { bites: Bites::AtEnd, ..Optimistic::of(Ticks(1), Objections::Groups(tiers)) };
     let facts = Facts { elapsed: Ticks(1), groups: &groups, ..Facts::all_spoken(Side::default()) };
     Ok(json!({ "vetoed": rule.verdict(&facts) == Verdict::Block }))
 }

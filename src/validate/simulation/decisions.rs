@@ -1,6 +1,6 @@
 //! Validation runs of decisions: how often they pass, and after how long.
 
-use super::writer::{ALL, BEYOND, DAYS, Member, Stream, attention, body, body_of_unlike, merit, theta};
+use super::writer::{ALL, BEYOND, DAYS, Member, Stream, attention, body, body_of_unlike, merit, stage, theta};
 use super::{Frequency, Observations, Plan, mean_of, watch, whole_days};
 use crate::VectorError;
 use crate::input::Input;
@@ -15,38 +15,26 @@ pub fn optimistic(given: &Input, answer: &Value, plan: Plan) -> Observations {
     if ppm == 0 || ppm > 1_000_000 || weights.iter().sum::<u64>() == 0 {
         return Ok(None);
     }
-    let members: Vec<Member> = weights
-        .iter()
-        .zip(&chances)
-        .map(|(&tokens, &objects)| Member { tokens, attention: ALL, theta: theta(objects, 0.0) })
-        .collect();
+    let member = |(&tokens, &objects): (&u64, &f64)| Member { tokens, attention: ALL, theta: theta(objects, 0.0) };
+    let members: Vec<Member> = weights.iter().zip(&chances).map(member).collect();
     let percent = format!("{}.{:04}%", ppm / 10_000, ppm % 10_000);
-    let route = format!(
-        r#"
-[[decisions.operational.route]]
-optimistic = {{ body = "board", window = "{window} days", weight = "tokens", objections = {{ weight = "{percent}" }}, bites = "at_end", judged_by = "nobody" }}
-"#
-    );
+    let route = stage(&format!(
+        r#"optimistic = {{ body = "board", window = "{window} days", weight = "tokens", objections = {{ weight = "{percent}" }}, bites = "at_end", judged_by = "nobody" }}"#
+    ));
     let seen = watch(given, &Stream::daily(plan, DAYS + window, 0.0).with(&(body("board", &members) + &route)), window, plan)?;
-    Ok(Some(vec![seen.rate(answer, "p_pass", seen.passed), seen.mean_latency(answer, "latency_if_passed")]))
+    Ok(Some(vec![seen.rate(answer, "p_pass", seen.passed), mean_of(answer, "latency_if_passed", &seen.latency)]))
 }
 
 /// A vote of a week with a quorum as the scenario writes it, where everybody says yes with a probability of its own.
 fn simulate_vote(given: &Input, says_yes: &[f64], quorum: &str, plan: Plan) -> Result<Frequency, VectorError> {
     let (weights, turnout) = (given.get("weights")?.wholes()?, given.get("turnout")?.each(Input::probability)?);
-    let members: Vec<Member> = weights
-        .iter()
-        .zip(&turnout)
-        .map(|(&tokens, &votes)| Member { tokens, attention: attention(votes), theta: 0.0 })
-        .collect();
+    let member = |(&tokens, &votes): (&u64, &f64)| Member { tokens, attention: attention(votes), theta: 0.0 };
+    let members: Vec<Member> = weights.iter().zip(&turnout).map(member).collect();
     let inclined: Vec<f64> = says_yes.iter().map(|chance| merit(*chance)).collect();
     let voters = body_of_unlike("voters", &members, &inclined);
-    let route = format!(
-        r#"
-[[decisions.operational.route]]
-vote = {{ body = "voters", period = "7 days", weight = "tokens", quorum = {quorum}, majority = "half" }}
-"#
-    );
+    let route = stage(&format!(
+        r#"vote = {{ body = "voters", period = "7 days", weight = "tokens", quorum = {quorum}, majority = "half" }}"#
+    ));
     watch(given, &Stream::daily(plan, DAYS + 7, 0.0).with(&(voters + &route)), 7, plan)
 }
 
@@ -91,11 +79,8 @@ pub fn jury(given: &Input, answer: &Value, plan: Plan) -> Observations {
         return Ok(None);
     }
     let members: Vec<Member> = (0..n).map(|_| Member { tokens: 1, attention: ALL, theta: 0.0 }).collect();
-    let route = r#"
-[[decisions.operational.route]]
-vote = { body = "jury", period = "2 days", quorum = "none", majority = "half" }
-"#;
-    let seen = watch(given, &Stream::daily(plan, DAYS + 2, merit(right)).with(&(body("jury", &members) + route)), 2, plan)?;
+    let route = stage(r#"vote = { body = "jury", period = "2 days", quorum = "none", majority = "half" }"#);
+    let seen = watch(given, &Stream::daily(plan, DAYS + 2, merit(right)).with(&(body("jury", &members) + &route)), 2, plan)?;
     Ok(Some(vec![seen.rate(answer, "p_majority_correct", seen.passed)]))
 }
 
@@ -160,7 +145,7 @@ vote = {{ body = "court", period = "{second} days", quorum = "none", majority = 
     Ok(Some(vec![
         seen.rate(answer, "p_pass", seen.passed),
         seen.rate(answer, "p_escalated", seen.escalated),
-        seen.mean_latency(answer, "mean_latency"),
+        mean_of(answer, "mean_latency", &seen.latency),
     ]))
 }
 
@@ -177,12 +162,9 @@ pub fn bounded_attention(given: &Input, answer: &Value, plan: Plan) -> Observati
     let reads = f64::from(capacity.min(open)) / f64::from(open);
     let member = || Member { tokens: 1, attention: attention(reads), theta: theta(detects, 0.0) };
     let members: Vec<Member> = (0..reviewers).map(|_| member()).collect();
-    let route = format!(
-        r#"
-[[decisions.operational.route]]
-optimistic = {{ body = "reviewers", window = "7 days", objections = {{ seats = {needed} }}, bites = "at_end", judged_by = "nobody" }}
-"#
-    );
+    let route = stage(&format!(
+        r#"optimistic = {{ body = "reviewers", window = "7 days", objections = {{ seats = {needed} }}, bites = "at_end", judged_by = "nobody" }}"#
+    ));
     let seen = watch(given, &Stream::daily(plan, DAYS + 7, 0.0).with(&(body("reviewers", &members) + &route)), 7, plan)?;
     Ok(Some(vec![seen.rate(answer, "p_unread", seen.unread), seen.rate(answer, "p_bad_passes", seen.passed)]))
 }
@@ -213,24 +195,14 @@ benefits_from = "everything"
         )
     });
     let people: String = people.collect();
-    let drawn = |rule: &str| {
-        format!(
-            r#"{people}
-[bodies.panel]
-kind = "council"
-drawn = {{ seats = {panel} }}
-[[decisions.operational.route]]
-{rule}
-"#
-        )
-    };
+    let bodies = format!("{people}\n[bodies.panel]\nkind = \"council\"\ndrawn = {{ seats = {panel} }}");
     let rules = [
         ("p_majority_captured", "vote = { body = \"panel\", period = \"2 days\", quorum = \"none\", majority = \"half\" }"),
         ("p_any_captured", "council = { body = \"panel\", approvals = 1 }"),
     ];
     let mut observed = Vec::new();
     for (key, rule) in rules {
-        let seen = watch(given, &Stream::daily(plan, DAYS + 2, 0.0).with(&drawn(rule)), 2, plan)?;
+        let seen = watch(given, &Stream::daily(plan, DAYS + 2, 0.0).with(&(bodies.clone() + &stage(rule))), 2, plan)?;
         observed.push(seen.rate(answer, key, seen.passed));
     }
     Ok(Some(observed))

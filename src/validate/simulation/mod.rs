@@ -96,10 +96,6 @@ impl Frequency {
         let error = math::sqrt(expected * (1.0 - expected) / n);
         Observation { key, expected, mean: count as f64 / n, error, slack: 0.0, n: self.n }
     }
-
-    fn mean_latency(&self, answer: &Value, key: &'static str) -> Observation {
-        mean_of(answer, key, &self.latency)
-    }
 }
 
 /// The mean of independent observations.

@@ -1,6 +1,6 @@
 //! Validation runs in which proposals wait for a time, a meeting or a place.
 
-use super::writer::{ALL, BEYOND, DAYS, Member, Stream, body};
+use super::writer::{ALL, BEYOND, DAYS, Member, Stream, body, stage};
 use super::{Frequency, Observation, Observations, Plan, mean_of, watch, whole_days};
 use crate::VectorError;
 use crate::input::Input;
@@ -16,12 +16,7 @@ pub fn review_window(given: &Input, answer: &Value, plan: Plan) -> Observations 
     let Some(window) = whole_days(given.get("window")?.amount()?).filter(|_| (MIN_ARRIVAL_RATE..=20.0).contains(&rate)) else {
         return Ok(None);
     };
-    let route = format!(
-        r#"
-[[decisions.operational.route]]
-timelock = {{ delay = "{window} days" }}
-"#
-    );
+    let route = stage(&format!(r#"timelock = {{ delay = "{window} days" }}"#));
     let stream = Stream { rate, ..Stream::daily(plan, DAYS + window, 0.0) };
     let seen = watch(given, &stream.with(&route), window, plan)?;
     let empty = mean_of(answer, "p_empty", &seen.empty);
@@ -29,10 +24,17 @@ timelock = {{ delay = "{window} days" }}
     let apart = plan.replicates as f64 * f64::from(DAYS / window);
     let error = empty.error.max(math::sqrt(empty.expected * (1.0 - empty.expected) / apart));
     Ok(Some(vec![
-        seen.mean_latency(answer, "mean_latency"),
+        mean_of(answer, "mean_latency", &seen.latency),
         mean_of(answer, "mean_in_flight", &seen.open),
         Observation { error, ..empty },
     ]))
+}
+
+/// A board of one clerk, who votes on at most `slots` proposals at each meeting.
+fn meeting_board(every: &str, slots: u32) -> String {
+    let clerk = [Member { tokens: 1, attention: ALL, theta: 0.0 }];
+    let meets = format!("\nmeets = {{ every = \"{every}\", slots = {slots}, attendance = 1 }}");
+    body("board", &clerk) + &meets + &stage(r#"vote = { body = "board", quorum = "none", majority = "half" }"#)
 }
 
 /// Meetings that deal with all there is. A tick is an hour, half of which the grid may add or take.
@@ -42,22 +44,15 @@ pub fn periodic_meeting(given: &Input, answer: &Value, plan: Plan) -> Observatio
     let Some(period) = whole_days(given.get("period")?.amount()?).filter(|_| (MIN_ARRIVAL_RATE..=20.0).contains(&rate)) else {
         return Ok(None);
     };
-    let clerk = [Member { tokens: 1, attention: ALL, theta: 0.0 }];
-    let route = format!(
-        r#"
-meets = {{ every = "{period} days", slots = 100000, attendance = 1 }}
-[[decisions.operational.route]]
-vote = {{ body = "board", quorum = "none", majority = "half" }}
-"#
-    );
+    let board = meeting_board(&format!("{period} days"), 100_000);
     // Whole periods, or those who come late in one would be missed.
     let days = period * (DAYS / period + 2);
     let stream = Stream { rate, tick: "1 hour", ..Stream::daily(plan, days, BEYOND) };
     let few = Plan { replicates: plan.replicates.div_ceil(4), ..plan };
-    let mut seen = watch(given, &stream.with(&(body("board", &clerk) + &route)), period * HOURS, few)?;
+    let mut seen = watch(given, &stream.with(&board), period * HOURS, few)?;
     seen.latency.iter_mut().for_each(|ticks| *ticks /= f64::from(HOURS));
     let key = "mean_latency_if_unbounded";
-    Ok(Some(vec![Observation { slack: 0.5 / f64::from(HOURS), ..seen.mean_latency(answer, key) }]))
+    Ok(Some(vec![Observation { slack: 0.5 / f64::from(HOURS), ..mean_of(answer, key, &seen.latency) }]))
 }
 
 /// Ticks of an hour that a period or a mean service is scaled to: half a tick, which the grid may add or take, is then a quarter of a
@@ -71,15 +66,8 @@ pub fn slotted_capacity(given: &Input, answer: &Value, plan: Plan) -> Observatio
     if slots == 0 || rate * period < MIN_ARRIVAL_RATE || rate * period >= 0.9 * f64::from(slots) || rate * period > 20.0 {
         return Ok(None);
     }
-    let clerk = [Member { tokens: 1, attention: ALL, theta: 0.0 }];
-    let route = format!(
-        r#"
-meets = {{ every = "{TICKS_PER_PERIOD} hours", slots = {slots}, attendance = 1 }}
-[[decisions.operational.route]]
-vote = {{ body = "board", quorum = "none", majority = "half" }}
-"#
-    );
-    let seen = simulate_long_run(given, plan, (rate * period, slots), &(body("board", &clerk) + &route))?;
+    let board = meeting_board(&format!("{TICKS_PER_PERIOD} hours"), slots);
+    let seen = simulate_long_run(given, plan, (rate * period, slots), &board)?;
     Ok(Some(vec![latency_observation(&seen, answer, "mean_latency", period)]))
 }
 
@@ -93,13 +81,7 @@ pub fn mmc(given: &Input, answer: &Value, plan: Plan) -> Observations {
     // A clerk who reads everything alone, at a rate that takes `UNIT` ticks on average once rounded up to whole ticks.
     let rate = -math::ln_1p(-1.0 / f64::from(TICKS_PER_PERIOD)) * 24.0;
     let clerk = [Member { tokens: 1, attention: rate, theta: 0.0 }];
-    let route = format!(
-        r#"
-[[decisions.operational.route]]
-at_a_time = {servers}
-executive = {{ body = "clerk" }}
-"#
-    );
+    let route = stage(&format!("at_a_time = {servers}\nexecutive = {{ body = \"clerk\" }}"));
     let seen = simulate_long_run(given, plan, (load, servers), &(body("clerk", &clerk) + &route))?;
     let service = 1.0 / given.get("service_rate")?.amount()?;
     Ok(Some(vec![latency_observation(&seen, answer, "mean_time", service), mean_of(answer, "mean_in_system", &seen.open)]))
@@ -112,13 +94,7 @@ pub fn md1(given: &Input, answer: &Value, plan: Plan) -> Observations {
     if !(MIN_ARRIVAL_RATE..0.9).contains(&load) {
         return Ok(None);
     }
-    let route = format!(
-        r#"
-[[decisions.operational.route]]
-at_a_time = 1
-timelock = {{ delay = "{TICKS_PER_PERIOD} hours" }}
-"#
-    );
+    let route = stage(&format!("at_a_time = 1\ntimelock = {{ delay = \"{TICKS_PER_PERIOD} hours\" }}"));
     let seen = simulate_long_run(given, plan, (load, 1), &route)?;
     Ok(Some(vec![latency_observation(&seen, answer, "mean_time", service), mean_of(answer, "mean_in_system", &seen.open)]))
 }

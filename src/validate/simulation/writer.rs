@@ -98,6 +98,11 @@ pub(super) fn body_of_unlike(name: &str, members: &[Member], inclined: &[f64]) -
     groups + &body_table(name)
 }
 
+/// One stage of the proposals' route, with these lines as its keys.
+pub(super) fn stage(keys: &str) -> String {
+    format!("\n[[decisions.operational.route]]\n{keys}\n")
+}
+
 fn body_table(name: &str) -> String {
     format!("[bodies.{name}]\nkind = \"community\"\n")
 }
