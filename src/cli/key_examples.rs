@@ -50,10 +50,8 @@ pub fn for_term(term: &Term) -> Vec<KeyExample> {
         let is_its_own = key == term.name || preset.tag("rule") == Some(&term.name) || parts.iter().any(is_used);
         let [shows, after] = ["# Shows", "after"].map(|tag| preset.tag(tag).filter(|_| is_its_own));
         let is_nothing = line.trim_end_matches(" }").ends_with("= 0");
-        Some((
-            (key != term.name, !is_its_own, is_nothing, line.len()),
-            KeyExample { scenario: preset.name, path, line, shows, after },
-        ))
+        let rank = (key != term.name, !is_its_own, is_nothing, line.len());
+        Some((rank, KeyExample { scenario: preset.name, path, line, shows, after }))
     };
     let mut found: Vec<_> = source_presets().zip(FILES.iter()).filter_map(specimen).collect();
     found.sort_by_key(|(rank, _)| *rank);

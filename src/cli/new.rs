@@ -6,7 +6,7 @@ use super::{Failure, messages, number_format};
 use crate::plan::STARTER;
 use crate::scenario::{PRESETS, Preset, nearest_or_all};
 use std::fs::{self, File};
-use std::io::{self, ErrorKind, Write};
+use std::io::{ErrorKind, Write};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
@@ -109,15 +109,12 @@ fn render_section((folder, kind, heading): (&'static str, Kind, &str)) -> String
 
 /// Writes a new file. One that is already there is left alone.
 fn write_new(text: &str, path: &Path) -> Result<(), Failure> {
-    let refused = |error: io::Error| {
-        let place = path.display().to_string();
-        match error.kind() {
-            ErrorKind::AlreadyExists => {
-                let hint = "choose another file name, or remove the existing file";
-                Failure::wrong(&place, "a file that is already there", "a new file", hint)
-            }
-            _ => Failure::machine(&place, &format!("could not write: {error}"), "choose another path"),
+    let place = path.display().to_string();
+    File::create_new(path).and_then(|mut file| file.write_all(text.as_bytes())).map_err(|error| match error.kind() {
+        ErrorKind::AlreadyExists => {
+            let hint = "choose another file name, or remove the existing file";
+            Failure::wrong(&place, "a file that is already there", "a new file", hint)
         }
-    };
-    File::create_new(path).and_then(|mut file| file.write_all(text.as_bytes())).map_err(refused)
+        _ => Failure::machine(&place, &format!("could not write: {error}"), "choose another path"),
+    })
 }

@@ -72,9 +72,8 @@ impl Shipped {
         if let Some((path, scenario)) = self.scenario_path().zip(self.scenario()) {
             text = text.replace(&format!("\"{path}\""), &format!("\"{}\"", scenario.file_name()));
         }
-        FILES
-            .iter()
-            .fold(text, |text, other| text.replace(&format!("scenarios/{}{}", other.folder, other.file), &other.file_name()))
+        let repository_path = |file: &Shipped| format!("scenarios/{}{}", file.folder, file.file);
+        FILES.iter().fold(text, |text, other| text.replace(&repository_path(other), &other.file_name()))
     }
 
     /// The value of an experiment's key `scenario`.

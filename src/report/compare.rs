@@ -35,11 +35,9 @@ pub fn compared_metrics(variants: &[Variant], named: &[String]) -> Result<Vec<St
         return Ok(plain.chain(waits.into_iter().map(|(_, id)| id)).collect());
     }
     for id in named {
-        for (variant, columns) in variants.iter().zip(&columns) {
-            if !columns.all().any(|column| column.id == *id) {
-                let expected = format!("a metric of `{}`", variant.label);
-                return Err(invalid("--metrics", &format!("`{id}`"), &expected, "`folkmoot metrics` lists them"));
-            }
+        if let Some(at) = columns.iter().position(|columns| columns.all().all(|column| column.id != *id)) {
+            let expected = format!("a metric of `{}`", variants[at].label);
+            return Err(invalid("--metrics", &format!("`{id}`"), &expected, "`folkmoot metrics` lists them"));
         }
     }
     Ok(distinct(named.iter().cloned()))

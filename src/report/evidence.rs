@@ -101,17 +101,17 @@ fn describe_finding(evidence: &Evidence) -> String {
         return format!("{id}: {} with {}; the other settings have no value.", evidence.mean(best), evidence.describe(best));
     }
     let all_best = evidence.sights.iter().filter(|sight| sight.best || sight.rivals).count();
-    let way = if *better == Better::Up { "higher is better" } else { "lower is better" };
-    let words = evidence.describe(best);
+    let head = format!("{id} ({} is better)", if *better == Better::Up { "higher" } else { "lower" });
+    let (words, mean) = (evidence.describe(best), evidence.mean(best));
     let last = worst_setting(evidence)
         .map_or_else(String::new, |last| format!("; {} is worst, {}", evidence.describe(last), evidence.mean(last)));
     match all_best {
-        1 => format!("{id} ({way}): {words} is best, {}{last}.", evidence.mean(best)),
+        1 => format!("{head}: {words} is best, {mean}{last}."),
         all if all == n => {
             let none = "no setting is significantly worse than the best";
             match ends.map(|(_, summary)| with_unit(*unit, summary.mean)) {
-                [low, high] if low == high => format!("{id} ({way}): {none}; all are about {}.", evidence.mean(best)),
-                [low, high] => format!("{id} ({way}): {none}; their means range from {low} to {high}."),
+                [low, high] if low == high => format!("{head}: {none}; all are about {mean}."),
+                [low, high] => format!("{head}: {none}; their means range from {low} to {high}."),
             }
         }
         some => {
@@ -119,12 +119,9 @@ fn describe_finding(evidence: &Evidence) -> String {
             let values: Vec<Vec<String>> =
                 evidence.settings.iter().map(|row| row.iter().map(|cell| shown(cell)).collect()).collect();
             if let Some((same, open)) = in_common(&evidence.levers, &values, &good) {
-                return format!("{id} ({way}): {same} is best regardless of {open}, {} with {words}{last}.", evidence.mean(best));
+                return format!("{head}: {same} is best regardless of {open}, {mean} with {words}{last}.");
             }
-            format!(
-                "{id} ({way}): {some} of {n} settings are not significantly worse than the best, which is {words}, {}{last}.",
-                evidence.mean(best)
-            )
+            format!("{head}: {some} of {n} settings are not significantly worse than the best, which is {words}, {mean}{last}.")
         }
     }
 }

@@ -12,13 +12,9 @@ pub fn aligned_table<R: AsRef<[String]>>(rows: impl IntoIterator<Item = R>) -> S
         [others @ .., last] => others.iter().map(|cell| text::name(cell)).chain([last.clone()]).collect::<Vec<String>>(),
     };
     let rows: Vec<Vec<String>> = rows.into_iter().map(cells).collect();
-    let mut widths: Vec<usize> = Vec::new();
-    for row in &rows {
-        widths.resize(widths.len().max(row.len()), 0);
-        for (width, cell) in widths.iter_mut().zip(row) {
-            *width = (*width).max(text::width(cell));
-        }
-    }
+    let n_columns = rows.iter().map(Vec::len).max().unwrap_or(0);
+    let widest = |column: usize| rows.iter().filter_map(|row| row.get(column)).map(|cell| text::width(cell)).fold(0, usize::max);
+    let widths: Vec<usize> = (0..n_columns).map(widest).collect();
     let line = |row: &Vec<String>| {
         let cells = row.iter().zip(&widths).map(|(cell, width)| cell.clone() + &" ".repeat(width - text::width(cell)));
         format!("{}\n", cells.collect::<Vec<String>>().join("  ").trim_end())

@@ -98,13 +98,9 @@ pub fn plot_data(
     let failed = if tables.failed > 0 { format!(", {} more failed", tables.failed) } else { String::new() };
     let beside = prefixed(", ", &settings.beside());
     let lever = |(place, &axis): (usize, &usize)| Lever::of(&tables.axes[axis].name, &settings.values(place));
+    let basis = format!("{} runs{worlds}{beside}{failed}{seed}{model}.", tables.n_rows());
     Ok(Survey {
-        head: Head {
-            name: tables.about.name.clone(),
-            question: tables.about.question.clone(),
-            basis: format!("{} runs{worlds}{beside}{failed}{seed}{model}.", tables.n_rows()),
-            command,
-        },
+        head: Head { name: tables.about.name.clone(), question: tables.about.question.clone(), basis, command },
         over: settings.over,
         drawn: metrics.len(),
         levers: settings.by.iter().enumerate().map(lever).collect(),

@@ -81,19 +81,13 @@ fn recommendation(request: &ReformRequest, found: &Reforms) -> String {
         };
         metric_effects(request, best).filter(|(_, effect)| effect.is_gain == Some(is_gain)).map(describe).collect::<Vec<String>>()
     });
-    let costs = if costs.is_empty() {
-        "is not significantly worse on any measured metric".to_owned()
-    } else {
-        format!("worse on {}", list(&costs))
-    };
+    let no_cost = "is not significantly worse on any measured metric";
+    let costs = if costs.is_empty() { no_cost.to_owned() } else { format!("worse on {}", list(&costs)) };
     let mut text = format!("{scope}Change this first ({}): it does better on {}, and {costs}.", best.change.words, list(&gains));
     let reach = |reform: &Reform| reform.effects[0].and_then(|effect| effect.interval);
     let overlaps = |other: &Reform| reach(best).zip(reach(other)).is_some_and(|(a, b)| a[0] <= b[1] && b[0] <= a[1]);
-    let rivals: Vec<String> = ('B'..)
-        .zip(&found.finalists[1..])
-        .filter(|(_, other)| other.helps() && overlaps(other))
-        .map(|(letter, _)| letter.into())
-        .collect();
+    let rivals = ('B'..).zip(&found.finalists[1..]).filter(|(_, other)| other.helps() && overlaps(other));
+    let rivals: Vec<String> = rivals.map(|(letter, _)| letter.into()).collect();
     if !rivals.is_empty() {
         text += &format!(" {} may be as good.", list(&rivals));
     }

@@ -74,11 +74,8 @@ pub fn describe_finding(answer: &Sensitivity, finding: &Dependence) -> String {
     let named = |place: usize| {
         finding.fellows(significant[place].0).any(|other| significant[..place].iter().any(|(before, _)| *before == other))
     };
-    let then: Vec<String> = (1..significant.len())
-        .filter(|&place| !named(place))
-        .take(2)
-        .map(|at| input_name(answer, finding, significant[at].0))
-        .collect();
+    let runners_up = (1..significant.len()).filter(|&place| !named(place)).take(2);
+    let then: Vec<String> = runners_up.map(|at| input_name(answer, finding, significant[at].0)).collect();
     let then = if then.is_empty() { String::new() } else { format!("; then on {}", then.join(" and ")) };
     let rest = match n - significant.len() {
         0 => String::new(),
@@ -128,16 +125,12 @@ pub fn finding_warnings(answer: &Sensitivity, finding: &Dependence) -> Vec<Strin
 
 /// Formats the estimate that makes an input significant.
 fn effect_size(finding: &Dependence, estimate: &Estimate) -> String {
-    let unit = finding.unit();
+    let describe = |unit: Unit, suffix: &str| value(unit, estimate.value) + suffix + &interval_text(unit, estimate);
     match estimate.measure {
-        Measure::MuStar => {
-            format!("{}{} over its range{}", value(unit, estimate.value), difference_suffix(unit), interval_text(unit, estimate))
-        }
-        Measure::TotalOrder => {
-            format!("{} % of the variance{}", value(Unit::Share, estimate.value), interval_text(Unit::Share, estimate))
-        }
-        Measure::Pawn => format!("{} of 1 by PAWN{}", value(Unit::Score, estimate.value), interval_text(Unit::Score, estimate)),
-        _ => format!("rank correlation {}{}", value(Unit::Score, estimate.value), interval_text(Unit::Score, estimate)),
+        Measure::MuStar => describe(finding.unit(), &format!("{} over its range", difference_suffix(finding.unit()))),
+        Measure::TotalOrder => describe(Unit::Share, " % of the variance"),
+        Measure::Pawn => describe(Unit::Score, " of 1 by PAWN"),
+        _ => format!("rank correlation {}", describe(Unit::Score, "")),
     }
 }
 

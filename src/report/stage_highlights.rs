@@ -86,12 +86,8 @@ fn stage_remark(scenario: &Scenario, stage: &Stage, totals: &StageTotals) -> Opt
         let words = format!("nothing was ever stopped, though {} proposals did harm", part_of(harmful, counts.passed));
         Some((Priority::Idle, harmful, words))
     } else {
-        let words = format!(
-            "{} harmful proposals passed, and {} good ones",
-            part_of(counts.passed_harmful, harmful),
-            part_of(counts.passed_good, good)
-        );
-        Some((Priority::Routine, harmful, words))
+        let (harmful_passed, good_passed) = (part_of(counts.passed_harmful, harmful), part_of(counts.passed_good, good));
+        Some((Priority::Routine, harmful, format!("{harmful_passed} harmful proposals passed, and {good_passed} good ones")))
     }
 }
 
@@ -113,22 +109,16 @@ fn main_obstacle(scenario: &Scenario, stage: &Stage, totals: &StageTotals) -> Op
     let why = if is_inquorate { format!("{meetings}, and ") } else { String::new() };
     let patience = stage.lapses_after.map_or_else(String::new, |time| length(scenario.clock, time));
     let (others, sent) = (lapsed - missed_quorum - expired, came_in + queued);
+    let when_stopped = describe_next(scenario, totals, stage.on_block);
+    let too_narrow = "had more for than against, but not the required majority";
     let causes = [
-        (
-            stopped_good,
-            good,
-            format!("{} good proposals were {}", part_of(stopped_good, good), describe_next(scenario, totals, stage.on_block)),
-        ),
+        (stopped_good, good, format!("{} good proposals were {when_stopped}", part_of(stopped_good, good))),
         (missed_quorum, ended, by_quorum),
         (expired, ended, format!("{why}{} proposals lapsed undecided after {patience}", part_of(expired, ended))),
         (others, ended, format!("{} proposals lapsed, as they do when {}", part_of(others, ended), rule.lapses_as())),
         (open, came_in, format!("{why}{} proposals were still undecided at the end", part_of(open, came_in))),
         (queued, sent, format!("{} proposals were still waiting for their turn at the end", part_of(queued, sent))),
-        (
-            missed_majority,
-            ended,
-            format!("{} proposals had more for than against, but not the required majority", part_of(missed_majority, ended)),
-        ),
+        (missed_majority, ended, format!("{} proposals {too_narrow}", part_of(missed_majority, ended))),
     ];
     // That good proposals were stopped names no cause: it gives way where the majority is one.
     let causes = causes.into_iter().skip(usize::from(is_notable(missed_majority, ended)));

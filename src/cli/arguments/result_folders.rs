@@ -92,11 +92,8 @@ pub fn ensure_unused(
 
 /// Says where files of somebody else are now.
 pub fn report_set_aside(paths: &[PathBuf]) {
-    for path in paths {
-        messages::say(&format!(
-            "kept: {}, a file that was in the way and that Folkmoot did not write in this form",
-            path.display()
-        ));
+    for path in paths.iter().map(|path| path.display()) {
+        messages::say(&format!("kept: {path}, a file that was in the way and that Folkmoot did not write in this form"));
     }
 }
 

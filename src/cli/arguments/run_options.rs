@@ -74,14 +74,8 @@ impl FolderArgs {
             FormatArg::Csv => Format::Csv,
             FormatArg::Parquet => Format::Parquet,
         };
-        How {
-            threads: thread_count(None),
-            format,
-            raw: self.series == SeriesArg::Raw,
-            mode,
-            plots: plot_option::chosen_plots(),
-            ..How::plainly(command, out)
-        }
+        let (raw, plots) = (self.series == SeriesArg::Raw, plot_option::chosen_plots());
+        How { threads: thread_count(None), format, raw, mode, plots, ..How::plainly(command, out) }
     }
 }
 

@@ -104,10 +104,8 @@ fn install_paths(system: &str, variable: impl Fn(&str) -> Option<OsString>) -> V
         "macos" => {
             let home = variable("HOME").map(|home| Path::new(&home).join("Applications"));
             let program = |name| format!("{name}.app/Contents/MacOS/{name}");
-            (
-                ["/Applications".into()].into_iter().chain(home).collect(),
-                ["Google Chrome", "Chromium", "Microsoft Edge"].map(program),
-            )
+            let folders = ["/Applications".into()].into_iter().chain(home).collect();
+            (folders, ["Google Chrome", "Chromium", "Microsoft Edge"].map(program))
         }
         "windows" => (
             ["ProgramFiles", "ProgramFiles(x86)", "LOCALAPPDATA"].into_iter().filter_map(variable).map(PathBuf::from).collect(),

@@ -69,23 +69,16 @@ fn contrast_plot<'t>(report: &'t CompareReport, pair: &Pair, command: &'t str) -
             sure: is_significant(contrast),
         })
     };
-    let changes = &pair.changes;
     let mut rows: Vec<Effect> = pair.contrasts.iter().filter_map(effect).collect();
     let size = |effect: &Effect| effect.difference.abs() / effect.spread;
     rows.sort_by(|one, other| size(other).total_cmp(&size(one)));
     let left_out = rows.len().saturating_sub(MAX_DRAWN);
     let left_out = if left_out > 0 { format!(" {left_out} smaller differences stand in {CONTRASTS}.") } else { String::new() };
     rows.truncate(MAX_DRAWN);
-    Picture {
-        title: format!("From \u{2018}{a}\u{2019} to \u{2018}{b}\u{2019}: {}", headline_differences(report, pair)),
-        question: String::new(),
-        note: format!(
-            "{} runs of each under the same dice, seed {}; {} of {} proposals had another fate.{left_out}",
-            report.replicates, report.variants[0].scenario.seed, changes.changed, changes.matched
-        ),
-        command,
-        drawn: Chart::Effects(rows),
-    }
+    let title = format!("From \u{2018}{a}\u{2019} to \u{2018}{b}\u{2019}: {}", headline_differences(report, pair));
+    let runs = format!("{} runs of each under the same dice, seed {}", report.replicates, report.variants[0].scenario.seed);
+    let note = format!("{runs}; {} of {} proposals had another fate.{left_out}", pair.changes.changed, pair.changes.matched);
+    Picture { title, question: String::new(), note, command, drawn: Chart::Effects(rows) }
 }
 
 const CHANGE_COLUMNS: &str = "a,b,from,to,n,harmful,parted_a,parted_b,replicate,proposal,told_a,told_b";

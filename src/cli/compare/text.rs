@@ -101,10 +101,9 @@ fn best_shares(report: &CompareReport, all: bool) -> String {
 fn changed_outcomes(report: &CompareReport, pair: &Pair) -> String {
     let changes = &pair.changes;
     let [a, b] = pair.of.map(letter);
-    let [one, other] = changes.submitted;
+    let ([one, other], both, changed) = (changes.submitted, changes.matched, changes.changed);
     let mut text = format!(
-        "\n{} proposals were submitted in {a}, {other} in {b}, {} of them in both. The outcome of {} changed.\n",
-        one, changes.matched, changes.changed
+        "\n{one} proposals were submitted in {a}, {other} in {b}, {both} of them in both. The outcome of {changed} changed.\n"
     );
     let kinds = changes.kinds();
     for change in kinds.iter().take(MAX_CHANGES) {

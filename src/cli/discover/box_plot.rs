@@ -9,16 +9,10 @@ use folkmoot_base::format::percent;
 
 /// Prepares the plot of at least one box; `command` goes into its caption.
 pub fn picture<'t>(report: &DiscoveryReport, command: &'t str) -> Picture<'t> {
-    Picture {
-        title: plot_title(report),
-        question: String::new(),
-        note: format!(
-            "{}: {} runs at {} points, {} of them held back. Limits with p above 5 % are dropped.",
-            report.tables.about.name, report.all.runs, report.all.points, report.n_held_out
-        ),
-        command,
-        drawn: Chart::Boxes(report.found.boxes.iter().enumerate().map(|(at, found)| box_region(report, at, found)).collect()),
-    }
+    let sample = format!("{}: {} runs at {} points", report.tables.about.name, report.all.runs, report.all.points);
+    let note = format!("{sample}, {} of them held back. Limits with p above 5 % are dropped.", report.n_held_out);
+    let regions = report.found.boxes.iter().enumerate().map(|(at, found)| box_region(report, at, found)).collect();
+    Picture { title: plot_title(report), question: String::new(), note, command, drawn: Chart::Boxes(regions) }
 }
 
 /// Compares the share of cases in the first box with that of all runs.

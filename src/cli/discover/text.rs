@@ -23,25 +23,18 @@ pub fn render(report: &DiscoveryReport, command: &str) -> String {
 
 /// The finding in one sentence.
 fn describe_finding(report: &DiscoveryReport) -> String {
-    let condition = &report.condition.shown;
-    let everywhere = percent(report.all.density());
+    let (condition, everywhere, runs) = (&report.condition.shown, percent(report.all.density()), format::count(report.all.runs));
     let Some(found) = report.found.boxes.first() else {
         return format!(
-            "{condition} in {everywhere} of {} runs. No box was found: no region of the inputs has significantly \
-                 more cases.",
-            format::count(report.all.runs)
+            "{condition} in {everywhere} of {runs} runs. No box was found: no region of the inputs has significantly more cases."
         );
     };
     let words = report.describe(&found.bounds, short_name);
     let held =
         found.held.as_ref().map_or_else(String::new, |held| format!(" ({} in the hold-out set)", percent(held.inside.density())));
-    format!(
-        "{condition} in {} of runs with {words}{held}, against {everywhere} of all {} runs; this box covers {} of \
-             the cases.",
-        percent(Some(found.step.density)),
-        format::count(report.all.runs),
-        percent(Some(found.step.coverage)),
-    )
+    let [density, coverage] = [found.step.density, found.step.coverage].map(format::percent);
+    let inside = format!("{condition} in {density} of runs with {words}{held}");
+    format!("{inside}, against {everywhere} of all {runs} runs; this box covers {coverage} of the cases.")
 }
 
 fn describe_search(report: &DiscoveryReport) -> String {
@@ -88,16 +81,14 @@ fn box_section(report: &DiscoveryReport, at: usize, found: &FinalBox) -> String 
 fn stop_reason(report: &DiscoveryReport) -> String {
     let Some(ending) = &report.found.last else { return String::new() };
     let these = if report.found.boxes.len() == 1 { "this" } else { "these" };
+    let p = format::p_value(ending.p);
     match report.found.boxes.len() {
         0 => format!(
-            "\nNo box: the best box that peeling finds is no better than those in permuted results (p = {}).\nTry \
-                 more points, other inputs or another condition.\n",
-            format::p_value(ending.p)
+            "\nNo box: the best box that peeling finds is no better than those in permuted results (p = {p}).\nTry \
+             more points, other inputs or another condition.\n"
         ),
-        _ if ending.thin => {
-            format!("\nNo box beyond {these}: cases would be no more frequent in the next box than overall.\n")
-        }
-        _ => format!("\nNo box beyond {these}: the next box is not significant (p = {}).\n", format::p_value(ending.p)),
+        _ if ending.thin => format!("\nNo box beyond {these}: cases would be no more frequent in the next box than overall.\n"),
+        _ => format!("\nNo box beyond {these}: the next box is not significant (p = {p}).\n"),
     }
 }
 

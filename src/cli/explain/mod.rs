@@ -73,8 +73,7 @@ pub fn run(args: &Args) -> Result<ExitCode, Failure> {
     }
     let AnnexArgs { mermaid, defaults, odd } = args.annex;
     let formats = [("--markdown", args.markdown), ("--mermaid", mermaid), ("--defaults", defaults), ("--odd", odd)];
-    if let Some(option) = formats.into_iter().find_map(|(option, is_given)| (is_given && args.other.is_some()).then_some(option))
-    {
+    if let Some((option, _)) = formats.into_iter().find(|(_, is_given)| *is_given && args.other.is_some()) {
         let hint =
             format!("`{option}` describes one rule set: give one file, or omit the option to see what changes between the two");
         return Err(Failure::wrong(option, "two", "one scenario", &hint));

@@ -132,10 +132,8 @@ pub fn read_table(file: &Path, columns: &[(String, String)]) -> Result<Electorat
     let mut problems = register.problems();
     if columns.iter().all(|(known, _)| *known != "weight") && (candidates.len() > 1 || register.column("pledge") == Some(weight))
     {
-        let hint = format!(
-            "to count another column, write `--columns tokens={}`",
-            candidates.get(1).map_or("COLUMN", |at| register.heading(*at))
-        );
+        let other = candidates.get(1).map_or("COLUMN", |at| register.heading(*at));
+        let hint = format!("to count another column, write `--columns tokens={other}`");
         problems.push(Problem::of_file(&place, format!("counting `{}` as votes", register.heading(weight))).hint(hint).note());
     }
     report_problems(problems)?;
@@ -179,9 +177,8 @@ fn parse_votes(text: &str, place: &str) -> Result<u64, Failure> {
     let number = digits.then(|| text.parse().ok()).flatten();
     let several = text.contains([';', ' ', '\t', '|', '/']);
     let hint = if several { COMMAS_HINT } else { votes_hint(text) };
-    number.ok_or_else(|| {
-        Failure::wrong(place, &format!("`{text}`"), &format!("a whole number of votes from 0 to {}", u64::MAX), hint)
-    })
+    let expected = format!("a whole number of votes from 0 to {}", u64::MAX);
+    number.ok_or_else(|| Failure::wrong(place, &format!("`{text}`"), &expected, hint))
 }
 
 /// Suggests a fix for text that is not a whole number of votes.

@@ -69,11 +69,9 @@ pub fn render_report(scenario: &Scenario, report: &PowerReport) -> String {
 /// `, above €2,000, of research`.
 fn route_qualifiers(scenario: &Scenario, route: &RoutePower) -> String {
     let limit = |word: &str, cost: Money| format!(", {word} {}", exact_money(&scenario.currency, cost));
-    let limits = [
-        route.cost.above.filter(|cost| cost.0 > 0).map(|cost| limit("above", cost)),
-        route.cost.at_most.map(|cost| limit("up to", cost)),
-    ];
-    limits.into_iter().chain([route.team.as_ref().map(|team| format!(", from {}", scenario.called(team)))]).flatten().collect()
+    let above = route.cost.above.filter(|cost| cost.0 > 0).map(|cost| limit("above", cost));
+    let team = route.team.as_ref().map(|team| format!(", from {}", scenario.called(team)));
+    [above, route.cost.at_most.map(|cost| limit("up to", cost)), team].into_iter().flatten().collect()
 }
 
 fn route_heading(scenario: &Scenario, route: &RoutePower) -> String {

@@ -74,10 +74,7 @@ pub fn describe_rule_effect(rules: &[String], differences: &[(String, Paired)]) 
         let runs = if runs == 1 { "in this one run".to_owned() } else { format!("in any of {runs} runs") };
         return format!("Removing {rule} changes neither the outcomes nor the time to a decision {runs}.");
     }
-    let mut sentences = Vec::new();
-    if runs == 1 {
-        sentences.push("One run is too few for a conclusion.".to_owned());
-    }
+    let mut sentences = Vec::from_iter((runs == 1).then(|| "One run is too few for a conclusion.".to_owned()));
     sentences.extend(harm.map(|(_, what, paired)| with_and_without(&rule, what, &paired)));
     let mut insignificant = Vec::new();
     for ((called, factor, [less, more]), paired) in &besides {
@@ -134,11 +131,8 @@ fn with_and_without(rule: &str, what: &str, paired: &Paired) -> String {
 
 /// Formats the size of an effect with one or two significant digits.
 fn effect_size(size: f64) -> String {
-    if size < 0.0095 {
-        "less than 0.01".to_owned()
-    } else {
-        format::trimmed(size, [9.95, 0.095].iter().filter(|bound| size < **bound).count())
-    }
+    let places = [9.95, 0.095].iter().filter(|bound| size < **bound).count();
+    if size < 0.0095 { "less than 0.01".to_owned() } else { format::trimmed(size, places) }
 }
 
 #[cfg(test)]

@@ -57,14 +57,12 @@ pub fn render(report: &RunReport, scenario: &Scenario, again: &str, all: bool) -
 /// Why an organisation may look safe and quick that only does nothing, or drained when little was taken.
 fn caveats(findings: &[Finding], scenario: &Scenario) -> String {
     const NOTABLE_SHARE: f64 = 0.2;
-    let undecided = metric_mean(findings, "open_at_horizon_share").filter(|share| *share >= NOTABLE_SHARE).map(|share| {
-        let share = with_unit(Unit::Share, share);
-        format!("{share} of all proposals were never decided. This can make waits, error rates and turnout look better.")
-    });
-    let unfunded = metric_mean(findings, "unfunded_share").filter(|share| *share >= NOTABLE_SHARE).map(|share| {
-        let share = with_unit(Unit::Share, share);
-        format!("{share} of accepted proposals, good or harmful, were not carried out for lack of money.")
-    });
+    let notable =
+        |id| metric_mean(findings, id).filter(|share| *share >= NOTABLE_SHARE).map(|share| with_unit(Unit::Share, share));
+    let undecided = notable("open_at_horizon_share")
+        .map(|share| share + " of all proposals were never decided. This can make waits, error rates and turnout look better.");
+    let unfunded = notable("unfunded_share")
+        .map(|share| share + " of accepted proposals, good or harmful, were not carried out for lack of money.");
     let locked = metric_mean(findings, "ended_locked").filter(|share| *share > 0.0).map(|share| {
         format!(
             "In {} of runs a stage ended up locked: too few members or votes were left for anything to pass. Its automatic \

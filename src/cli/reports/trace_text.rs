@@ -8,7 +8,6 @@ use crate::story::{Focus, Names, Teller, words};
 use crate::text::{self, quoted};
 use crate::units::Tick;
 use folkmoot_base::format;
-use std::fmt::Write as _;
 
 /// What of a run is told.
 #[derive(clap::Args)]
@@ -104,10 +103,9 @@ pub fn wrapped_after(first: &str, line: &str, next: &str) -> String {
     for word in format::words(line) {
         let len = text::width(word);
         if begun && width + 1 + len > LINE_WIDTH {
-            let _ = write!(text, "\n{next}");
-            (width, begun) = (text::width(next), false);
-        }
-        if begun {
+            text += &format!("\n{next}");
+            width = text::width(next);
+        } else if begun {
             text.push(' ');
             width += 1;
         }

@@ -47,10 +47,8 @@ pub fn overview() -> String {
         text += &format!("\n{heading}: {}\n{}\n", table_header(term), wrapped(&format!("{} {}", term.meaning, term.default), ""));
         let rules: Vec<&Term> = MECHANISMS.iter().filter_map(|key| Term::at(&format!("{}.*.{key}", term.path))).collect();
         if term.path == STAGES_PATH {
-            text += &format!(
-                "A stage has one of these rules:\n\n{}\nA stage may also have these keys:\n\n",
-                render_summaries(rules.iter().copied(), |_| true)
-            );
+            let summaries = render_summaries(rules.iter().copied(), |_| true);
+            text += &format!("A stage has one of these rules:\n\n{summaries}\nA stage may also have these keys:\n\n");
         }
         // What people are like is no part of a constitution.
         let is_described =

@@ -18,13 +18,9 @@ pub fn picture<'a>(answer: &'a Sensitivity, again: &'a str) -> Picture<'a> {
     let more = answer.findings.len() - drawn.len();
     let more = if more > 0 { format!(" {more} more stand in sensitivity.csv.") } else { String::new() };
     let warnings: String = text::warnings(answer, drawn).iter().map(|warning| format!(" Mind that {warning}.")).collect();
-    Picture {
-        title: plot_title(answer),
-        question: answer.swept.tables.about.question.clone(),
-        note: text::describe_method(answer) + &more + &warnings,
-        command: again,
-        drawn: Chart::Influences(drawn.iter().map(|finding| outcome_panel(answer, finding)).collect()),
-    }
+    let note = text::describe_method(answer) + &more + &warnings;
+    let drawn = Chart::Influences(drawn.iter().map(|finding| outcome_panel(answer, finding)).collect());
+    Picture { title: plot_title(answer), question: answer.swept.tables.about.question.clone(), note, command: again, drawn }
 }
 
 /// What the first outcome that depends on anything depends on most.

@@ -22,12 +22,9 @@ pub fn picture<'t>(report: &TornadoReport, command: &'t str) -> Picture<'t> {
             to: end.to.clone(),
             is_double: end.side == Direction::Double,
         };
-        let bar = |bar: &Swing| {
-            let parameter = &report.request.assumptions[bar.assumption];
-            export::Bar {
-                name: format!("{} = {}", parameter_name(report, bar), parameter.shown()),
-                ends: bar.ends.iter().map(end).collect(),
-            }
+        let bar = |bar: &Swing| export::Bar {
+            name: format!("{} = {}", parameter_name(report, bar), report.request.assumptions[bar.assumption].shown()),
+            ends: bar.ends.iter().map(end).collect(),
         };
         let base = outcome.base.map_or_else(String::new, |base| format!(", {} as it is", with_unit(unit, base)));
         Ranking {
@@ -37,13 +34,9 @@ pub fn picture<'t>(report: &TornadoReport, command: &'t str) -> Picture<'t> {
             rows: outcome.bars.iter().map(bar).collect(),
         }
     };
-    Picture {
-        title: plot_title(report),
-        question: report.request.scenario.question.clone(),
-        note: describe_runs(report),
-        command,
-        drawn: Chart::Tornadoes(report.found.outcomes.iter().take(MAX_DRAWN).map(of).collect()),
-    }
+    let drawn = Chart::Tornadoes(report.found.outcomes.iter().take(MAX_DRAWN).map(of).collect());
+    let question = report.request.scenario.question.clone();
+    Picture { title: plot_title(report), question, note: describe_runs(report), command, drawn }
 }
 
 /// Names the parameter that the first metric depends on most.

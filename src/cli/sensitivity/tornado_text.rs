@@ -2,7 +2,7 @@
 
 use crate::cli::number_format::{aligned_table, count, difference_suffix, more_line, prefixed, with_unit};
 use crate::cli::trace_text::wrapped;
-use crate::experiment::tornado::{Outcome, SwingEnd, Tornado};
+use crate::experiment::tornado::{Outcome, SwingEnd, Tornado, TornadoRequest};
 use crate::metrics::Unit;
 use crate::report::tornado::{TornadoReport, describe_finding, signed_value};
 use crate::stats::Interval;
@@ -12,13 +12,10 @@ const MAX_LISTED_BARS: usize = 12;
 
 /// Describes the variants and the runs.
 pub fn describe_runs(report: &TornadoReport) -> String {
-    let (days, seed) = (report.request.scenario.clock.days(report.request.scenario.horizon), report.request.scenario.seed);
-    format!(
-        "{} parameters, {} variants with {} of {days} days each, common random numbers, seed {seed}.",
-        report.request.assumptions.len(),
-        report.found.versions,
-        count(report.request.replicates as usize, "run", "runs")
-    )
+    let TornadoRequest { scenario, assumptions, replicates, .. } = report.request;
+    let (n, variants, runs) = (assumptions.len(), report.found.versions, count(replicates as usize, "run", "runs"));
+    let (days, seed) = (scenario.clock.days(scenario.horizon), scenario.seed);
+    format!("{n} parameters, {variants} variants with {runs} of {days} days each, common random numbers, seed {seed}.")
 }
 
 /// Renders the report. `all` says that explicitly set parameters were varied too; `command` reproduces the report.

@@ -66,11 +66,9 @@ impl<'a> Renderer<'a> {
     }
 
     fn build_plot(&self, title: String, planes: Vec<Plane>) -> Picture<'a> {
-        let (runs, days) = (self.terms.replicates, self.scenario.clock.days(self.scenario.horizon));
-        let note = format!(
-            "{runs} runs of {days} days for each dot, seed {}. Prices are assumed, and a better attack may exist.",
-            self.scenario.seed
-        );
+        let (runs, days, seed) = (self.terms.replicates, self.scenario.clock.days(self.scenario.horizon), self.scenario.seed);
+        let note =
+            format!("{runs} runs of {days} days for each dot, seed {seed}. Prices are assumed, and a better attack may exist.");
         let question = if self.scenario.title.is_empty() { &self.scenario.name } else { &self.scenario.title };
         Picture { title, question: question.clone(), note, command: self.plot_command, drawn: Chart::Planes(planes) }
     }

@@ -26,11 +26,10 @@ pub fn render(report: &SummaryReport) -> String {
 /// Explains that the grouping levers are confounded with others.
 fn confounding_note(report: &SummaryReport) -> String {
     let [by, along] = [&report.settings.by, &report.settings.along].map(|axes| report.axis_names(axes).join(", "));
+    let all = format!("{by}, {along}").replace(", ", ",");
     format!(
-        "Settings of {by} also differ in {along}: this design cannot separate their effects. `--by {},{}` groups by \
-             all of them.\n",
-        by.replace(", ", ","),
-        along.replace(", ", ",")
+        "Settings of {by} also differ in {along}: this design cannot separate their effects. `--by {all}` groups by \
+         all of them.\n"
     )
 }
 

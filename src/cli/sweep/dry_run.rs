@@ -22,11 +22,8 @@ pub fn render(plan: &Plan, threads: usize, probe: &Probe) -> String {
         [format::count(plan.points.len()), format::count(plan.replicates.most()), format::count(probe.runs)];
     let at_most = if plan.is_adaptive() { "at most " } else { "" };
     text += &format!("\n{}: {points} points, {at_most}{most} replicates each, {at_most}{runs} runs\n", describe_design(plan));
-    if plan.n_too_large() > 0 {
-        text += &format!(
-            "{} of the points exceed the size limit of a run: their rows will have the status `too_large`\n",
-            plan.n_too_large()
-        );
+    if let n @ 1.. = plan.n_too_large() {
+        text += &format!("{n} of the points exceed the size limit of a run: their rows will have the status `too_large`\n");
     }
     let (each, time, size) = (probe.seconds_each * 1e3, format_duration(probe.seconds), in_bytes(probe.bytes as f64));
     if probe.cut {

@@ -32,13 +32,10 @@ pub fn command() -> Command {
 pub fn options(given: &ArgMatches) -> Result<Forwarded, Failure> {
     let (sweep, merge) = (command(), merge::Args::augment_args(Command::new("merge")));
     let mut forwarded = Forwarded::default();
-    for arg in sweep.get_arguments() {
-        let id = arg.get_id().as_str();
-        if given.value_source(id) != Some(ValueSource::CommandLine) {
-            continue;
-        }
+    let is_given = |arg: &&Arg| given.value_source(arg.get_id().as_str()) == Some(ValueSource::CommandLine);
+    for arg in sweep.get_arguments().filter(is_given) {
         let words = shell_words(arg, given)?;
-        if !TRANSLATED_ARGUMENTS.contains(&id) {
+        if !TRANSLATED_ARGUMENTS.contains(&arg.get_id().as_str()) {
             forwarded.array += &words;
             if merge.get_arguments().any(|other| other.get_long() == arg.get_long()) {
                 forwarded.merge += &words;

@@ -71,11 +71,8 @@ fn describe_runs(plan: &Plan, swept: &SweepSummary, finished: &SweepResults) -> 
     if finished.runs.failed() > 0 {
         text += &format!("{} runs failed and are not counted below.\n", finished.runs.failed());
     }
-    if finished.not_reached > 0 {
-        text += &format!(
-            "{} points reached the maximum number of replicates before their interval was narrow enough.\n",
-            finished.not_reached
-        );
+    if let n @ 1.. = finished.not_reached {
+        text += &format!("{n} points reached the maximum number of replicates before their interval was narrow enough.\n");
     }
     text
 }
@@ -106,9 +103,7 @@ fn mean_cell(sight: &Sight, unit: Unit, marked: bool) -> String {
 pub fn describe_design(plan: &Plan) -> String {
     let distinct = |of: fn(&Point) -> usize| plan.points.iter().map(of).collect::<BTreeSet<usize>>().len();
     let settings = count(distinct(|point| point.lever), "setting", "settings");
-    let worlds = match distinct(|point| point.world) {
-        0 | 1 => String::new(),
-        n => format!(" in {n} worlds"),
-    };
+    let n_worlds = distinct(|point| point.world);
+    let worlds = if n_worlds > 1 { format!(" in {n_worlds} worlds") } else { String::new() };
     format!("{settings} of {}{worlds}", count(plan.levers().len(), "lever", "levers"))
 }

@@ -29,6 +29,7 @@ pub fn headline(context: &Context) -> (String, String) {
         }
     };
     let percent = |row: Row| pair.map(|set| of_hundred(trials.typical(set, row).unwrap_or(0.0)));
+    let [own, other] = percent(row);
     let title = match row {
         Row::Taken => {
             let thefts = context.scenarios.iter().map(describe_theft);
@@ -36,17 +37,11 @@ pub fn headline(context: &Context) -> (String, String) {
             let when = when.map_or_else(String::new, |when| format!(" if {when}"));
             format!("{a} saves {}{when}", context.stolen_difference(pair))
         }
-        Row::Failed | Row::Paid | Row::Harmful | Row::Stopped | Row::Open | Row::Unpaid => {
-            let [own, other] = percent(row);
-            let better = match row {
-                Row::Harmful => format!("better: it pays {own} of 100 bad ideas"),
-                Row::Stopped => format!("better: it stops {own} of 100 good requests"),
-                Row::Open => format!("better: it leaves {own} of 100 requests undecided"),
-                Row::Unpaid => format!("better: it has no money for {own} of 100 that it accepts"),
-                _ => format!("safer: {own} of 100 organisations stand still in the end"),
-            };
-            format!("{a} is {better}, not {other}")
-        }
+        Row::Failed | Row::Paid => format!("{a} is safer: {own} of 100 organisations stand still in the end, not {other}"),
+        Row::Harmful => format!("{a} is better: it pays {own} of 100 bad ideas, not {other}"),
+        Row::Stopped => format!("{a} is better: it stops {own} of 100 good requests, not {other}"),
+        Row::Open => format!("{a} is better: it leaves {own} of 100 requests undecided, not {other}"),
+        Row::Unpaid => format!("{a} is better: it has no money for {own} of 100 that it accepts, not {other}"),
         Row::Wait if trials.typical(next, Row::Taken) > Some(0.0) && trials.surely_more(Row::Taken, pair).is_none() => {
             format!("{a} protects the money as well as {b}, {} faster", duration_words(more))
         }

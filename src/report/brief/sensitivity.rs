@@ -94,9 +94,8 @@ pub fn describe_certainty(context: &Context, quick: bool) -> String {
         _ => format!("But {many} of {varied} assumptions would."),
     };
     let robust = if is_unclear || quick { String::new() } else { describe_robustness(context) };
-    format!("{noise} {assumptions}{}{robust} {}", describe_uncharted(context), describe_lost_savings(context))
-        .trim_end()
-        .to_owned()
+    let text = format!("{noise} {assumptions}{}{robust} {}", describe_uncharted(context), describe_lost_savings(context));
+    text.trim_end().to_owned()
 }
 
 /// The most reversing assumptions without a chart that are listed individually.

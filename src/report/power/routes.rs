@@ -99,6 +99,7 @@ pub(super) fn all_routes(scenario: &Scenario) -> Vec<RoutePower> {
         known.iter().find(|(other, _)| control.as_ref().is_ok_and(|control| std::ptr::eq(*other, control)))
     };
     let power = |control| with_table(control).map(|(control, table)| game_power(scenario, control, table));
+    let tables = |sitting, electing| with_table(sitting).zip(with_table(electing));
     let routes = procedures.iter().map(|procedure| {
         let Procedure { kind, band, own, proposer, stages, notes, control, by_election, .. } = procedure;
         let kind = &scenario.kinds[kind.idx()];
@@ -115,9 +116,7 @@ pub(super) fn all_routes(scenario: &Scenario) -> Vec<RoutePower> {
             election: by_election.as_ref().filter(|electing| electing.is_ok() || control.is_ok()).map(|electing| ElectionPower {
                 in_words: story::control::told(scenario, electing),
                 power: power(electing),
-                electors_shapley_shubik: with_table(control)
-                    .zip(with_table(electing))
-                    .map(|both| elector_power(scenario, both.into())),
+                electors_shapley_shubik: tables(control, electing).map(|both| elector_power(scenario, both.into())),
             }),
         }
     });

@@ -60,10 +60,8 @@ fn stage_power(scenario: &Scenario, world: &World, stage: &Stage, row: usize, ki
     let runs = body.map_or(&[][..], |body| seats.runs(body));
     let holders: Vec<(usize, PartyId, Weight)> = seats.holders(row, world.parties().active()).collect();
     let place_of = |at: usize| holders.partition_point(|(run, ..)| *run < at);
-    let groups = runs
-        .iter()
-        .enumerate()
-        .map(|(at, run)| Group { name: scenario.groups[run.group].name.clone(), seats: place_of(at)..place_of(at + 1) });
+    let group_names = runs.iter().map(|run| scenario.groups[run.group].name.clone());
+    let groups = group_names.enumerate().map(|(at, name)| Group { name, seats: place_of(at)..place_of(at + 1) });
     let names = holders.iter().map(|(run, party, _)| {
         let group = &scenario.groups[runs[*run].group];
         group.name_of(group.place_of(*party))
@@ -78,14 +76,8 @@ fn stage_power(scenario: &Scenario, world: &World, stage: &Stage, row: usize, ki
         let sheet = Sheet::of(names.collect(), weights, unit, game, (scenario.seed, Key::of(&address)));
         Sheet { groups: groups.collect(), ..sheet }
     });
-    AtRest {
-        kind: kind.to_owned(),
-        stage: stage.name.clone(),
-        body,
-        mechanism: stage.mechanism.key(),
-        notes: notes(scenario, stage),
-        found,
-    }
+    let notes = notes(scenario, stage);
+    AtRest { kind: kind.to_owned(), stage: stage.name.clone(), body, mechanism: stage.mechanism.key(), notes, found }
 }
 
 fn notes(scenario: &Scenario, stage: &Stage) -> Vec<&'static str> {
