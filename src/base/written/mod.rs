@@ -2,6 +2,7 @@
 //! are written back in the same notation.
 
 pub mod number;
+mod scalar;
 pub mod share;
 mod threshold;
 pub mod time;

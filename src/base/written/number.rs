@@ -2,9 +2,10 @@
 //!
 //! A whole number is written back without a decimal point, so that `700_000` does not come back as `700000.0`.
 
+use super::scalar::ScalarVisitor;
 use crate::dice::MOST;
 use crate::units::{Money, Weight};
-use serde::de::{Deserialize, Deserializer, Error, Visitor};
+use serde::de::{Deserialize, Deserializer, Error, Unexpected, Visitor};
 use serde::ser::{Serialize, Serializer};
 use std::fmt;
 
@@ -89,29 +90,18 @@ fixed_point! {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Seed(pub u64);
 
-impl Seed {
-    const EXPECTED: &'static str = "a seed between 0 and 18446744073709551615";
-}
-
 impl<'de> Deserialize<'de> for Seed {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        struct SeedVisitor;
-        impl Visitor<'_> for SeedVisitor {
-            type Value = Seed;
-            fn expecting(&self, out: &mut fmt::Formatter) -> fmt::Result {
-                out.write_str(Seed::EXPECTED)
-            }
-            fn visit_i64<E: Error>(self, seed: i64) -> Result<Seed, E> {
-                u64::try_from(seed).map(Seed).map_err(|_| E::custom(format!("expected {}, found {seed}", Seed::EXPECTED)))
-            }
-            fn visit_u64<E: Error>(self, seed: u64) -> Result<Seed, E> {
-                Ok(Seed(seed))
-            }
-            fn visit_str<E: Error>(self, seed: &str) -> Result<Seed, E> {
-                seed.parse().map(Seed).map_err(|_| E::custom(format!("expected {}, found `{seed}`", Seed::EXPECTED)))
-            }
-        }
-        deserializer.deserialize_any(SeedVisitor)
+        const EXPECTED: &str = "a seed between 0 and 18446744073709551615";
+        deserializer.deserialize_any(ScalarVisitor(EXPECTED, |found| {
+            let seed = match found {
+                Unexpected::Signed(seed) => u64::try_from(seed).map_err(|_| seed.to_string()),
+                Unexpected::Unsigned(seed) => Ok(seed),
+                Unexpected::Str(seed) => seed.parse().map_err(|_| format!("`{seed}`")),
+                _ => return None,
+            };
+            Some(seed.map(Seed).map_err(|found| Error::custom(format!("expected {EXPECTED}, found {found}"))))
+        }))
     }
 }
 

@@ -1,10 +1,10 @@
 //! Exact fractions: `"25%"`, `0.25` and `"2/3"` all keep their exact value. A [`Ratio`] is written as a share of a whole, 0 to 1.
 
+use super::scalar::{Parsed, ScalarVisitor};
 use crate::units::{Ratio, gcd};
-use serde::de::{Deserialize, Deserializer, Error, Visitor};
+use serde::de::{Deserialize, Deserializer, Error, Unexpected};
 use serde::ser::{Serialize, Serializer};
 use std::fmt;
-use std::marker::PhantomData;
 
 /// A factor of at least 0 that may exceed 1.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -34,68 +34,47 @@ impl Ratio {
     }
 }
 
-/// What shares and factors have in common.
-trait Fraction: Sized {
-    const EXPECTED: &'static str;
-    fn accept(ratio: Ratio) -> Option<Self>;
-    fn hint(found: &str) -> String;
-}
-
-impl Fraction for Ratio {
-    const EXPECTED: &'static str = "a share between 0 and 1";
-    fn accept(ratio: Ratio) -> Option<Ratio> {
-        (ratio.num <= ratio.den).then_some(ratio)
-    }
-    fn hint(found: &str) -> String {
-        match found.parse::<f64>() {
-            Ok(percent) if percent > 1.0 && percent <= 100.0 => {
-                let share = ratio_of(found).and_then(|ratio| Ratio::new(ratio.num, ratio.den.checked_mul(100)?));
-                let exact = share.and_then(Ratio::rounded_from).filter(|_| found.contains('.'));
-                if let Some(Ratio { num, den }) = exact {
-                    return format!("shares are fractions; {percent} percent stands for `\"{num}/{den}\"`, which is exact");
-                }
-                let share = share.map_or(percent / 100.0, Ratio::value);
-                format!("shares are fractions; {percent} percent is `{share}`")
+/// Returns advice on how to write a refused share.
+fn share_hint(found: &str) -> String {
+    match found.parse::<f64>() {
+        Ok(percent) if percent > 1.0 && percent <= 100.0 => {
+            let share = ratio_of(found).and_then(|ratio| Ratio::new(ratio.num, ratio.den.checked_mul(100)?));
+            let exact = share.and_then(Ratio::rounded_from).filter(|_| found.contains('.'));
+            if let Some(Ratio { num, den }) = exact {
+                return format!("shares are fractions; {percent} percent stands for `\"{num}/{den}\"`, which is exact");
             }
-            _ if found.starts_with('>') => "only a fixed threshold, such as a quorum, can be strict: remove the `>`".into(),
-            _ => "write a share as `0.25`, `\"25%\"` or `\"2/3\"`".into(),
+            let share = share.map_or(percent / 100.0, Ratio::value);
+            format!("shares are fractions; {percent} percent is `{share}`")
         }
+        _ if found.starts_with('>') => "only a fixed threshold, such as a quorum, can be strict: remove the `>`".into(),
+        _ => "write a share as `0.25`, `\"25%\"` or `\"2/3\"`".into(),
     }
 }
 
-impl Fraction for Factor {
-    const EXPECTED: &'static str = "a number of at least 0";
-    fn accept(ratio: Ratio) -> Option<Factor> {
-        Some(Factor(ratio))
-    }
-    fn hint(_: &str) -> String {
-        "write a factor as `1.5`, `\"150%\"` or `\"3/2\"`".into()
-    }
+/// What a message says was expected of a share.
+pub(super) const EXPECTED_SHARE: &str = "a share between 0 and 1";
+const EXPECTED_FACTOR: &str = "a number of at least 0";
+
+/// Parses a number or a string as an exact fraction, and refuses it unless `accept` takes it.
+fn parse_fraction<T>(found: Unexpected, expected: &str, accept: fn(Ratio) -> Option<T>, hint: fn(&str) -> String) -> Parsed<T> {
+    let (text, quote) = match found {
+        Unexpected::Signed(number) => (number.to_string(), ""),
+        Unexpected::Float(number) => (number.to_string(), ""),
+        Unexpected::Str(text) => (text.to_owned(), "`"),
+        _ => return None,
+    };
+    let refused = || Error::custom(format!("expected {expected}, found {quote}{text}{quote}\n{}", hint(&text)));
+    Some(ratio_of(&text).and_then(accept).ok_or_else(refused))
 }
 
-struct FractionVisitor<F>(PhantomData<F>);
-
-impl<F: Fraction> FractionVisitor<F> {
-    fn accept<E: Error>(found: &str, quote: &str) -> Result<F, E> {
-        let refused = || E::custom(format!("expected {}, found {quote}{found}{quote}\n{}", F::EXPECTED, F::hint(found)));
-        ratio_of(found).and_then(F::accept).ok_or_else(refused)
-    }
+/// Parses a share from 0 to 1.
+pub(super) fn parse_share(found: Unexpected) -> Parsed<Ratio> {
+    parse_fraction(found, EXPECTED_SHARE, |ratio| (ratio.num <= ratio.den).then_some(ratio), share_hint)
 }
 
-impl<F: Fraction> Visitor<'_> for FractionVisitor<F> {
-    type Value = F;
-    fn expecting(&self, out: &mut fmt::Formatter) -> fmt::Result {
-        out.write_str(F::EXPECTED)
-    }
-    fn visit_i64<E: Error>(self, number: i64) -> Result<F, E> {
-        Self::accept(&number.to_string(), "")
-    }
-    fn visit_f64<E: Error>(self, number: f64) -> Result<F, E> {
-        Self::accept(&number.to_string(), "")
-    }
-    fn visit_str<E: Error>(self, text: &str) -> Result<F, E> {
-        Self::accept(text, "`")
-    }
+fn parse_factor(found: Unexpected) -> Parsed<Factor> {
+    let hint = |_: &str| "write a factor as `1.5`, `\"150%\"` or `\"3/2\"`".into();
+    parse_fraction(found, EXPECTED_FACTOR, |ratio| Some(Factor(ratio)), hint)
 }
 
 /// The exact value of `25%`, `0.25`, `2/3` or `1`.
@@ -155,10 +134,10 @@ impl fmt::Display for Factor {
 }
 
 macro_rules! as_text {
-    ($($name:ident),*) => {$(
+    ($($name:ident: $visitor:expr),*) => {$(
         impl<'de> Deserialize<'de> for $name {
             fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-                deserializer.deserialize_any(FractionVisitor(PhantomData))
+                deserializer.deserialize_any($visitor)
             }
         }
         impl Serialize for $name {
@@ -169,7 +148,7 @@ macro_rules! as_text {
     )*};
 }
 
-as_text!(Ratio, Factor);
+as_text!(Ratio: ScalarVisitor(EXPECTED_SHARE, parse_share), Factor: ScalarVisitor(EXPECTED_FACTOR, parse_factor));
 
 #[cfg(test)]
 mod tests {
@@ -178,7 +157,7 @@ mod tests {
     #[test]
     fn a_rounded_percentage_leads_to_its_fraction() {
         for (found, way_out) in [("66.7", "`\"2/3\"`"), ("66.5", "`0.665`"), ("67", "`0.67`"), ("50.0", "`0.5`")] {
-            let hint = Ratio::hint(found);
+            let hint = share_hint(found);
             assert!(hint.contains(way_out), "{found}: {hint}");
         }
     }

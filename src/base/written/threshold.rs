@@ -7,10 +7,10 @@
 //! # Source
 //! Bylaws commonly require "a majority of the members" as a quorum, which is six of ten. Cosmos and Aragon compare strictly too.
 
-use super::share::ratio_of;
+use super::scalar::{Parsed, ScalarVisitor};
+use super::share::{EXPECTED_SHARE, parse_share, ratio_of};
 use crate::units::Ratio;
-use serde::de::{Deserialize, Deserializer, Error, IntoDeserializer, Visitor};
-use std::fmt;
+use serde::de::{Deserializer, Error, Unexpected};
 
 /// The largest denominator of a share that can be made strict. Every successor has a larger one.
 const MAX_DENOMINATOR: u64 = u64::MAX / 2;
@@ -55,47 +55,33 @@ fn inverse(number: u64, modulus: u64) -> Option<u64> {
 }
 
 /// A threshold as a scenario writes it.
-pub struct Threshold(Ratio);
+pub struct Threshold(());
 
 impl Threshold {
     /// Reads a share to reach, or with `>` one to exceed. For serde's `deserialize_with`, of a `Ratio` or an `Option<Ratio>`.
     pub fn read<'de, D: Deserializer<'de>, T: From<Ratio>>(deserializer: D) -> Result<T, D::Error> {
-        deserializer.deserialize_any(ThresholdVisitor { is_strict_key: false }).map(|threshold| threshold.0.into())
+        deserializer.deserialize_any(ScalarVisitor(EXPECTED_SHARE, |found| parse_threshold(found, false))).map(T::from)
     }
 
     /// Reads the share of a key that is strict by its name, such as `above`. A `>` before it changes nothing.
     pub fn read_exceeded<'de, D: Deserializer<'de>, T: From<Ratio>>(deserializer: D) -> Result<T, D::Error> {
-        deserializer.deserialize_any(ThresholdVisitor { is_strict_key: true }).map(|threshold| threshold.0.into())
+        deserializer.deserialize_any(ScalarVisitor(EXPECTED_SHARE, |found| parse_threshold(found, true))).map(T::from)
     }
 }
 
-struct ThresholdVisitor {
-    is_strict_key: bool,
-}
-
-impl Visitor<'_> for ThresholdVisitor {
-    type Value = Threshold;
-    fn expecting(&self, out: &mut fmt::Formatter) -> fmt::Result {
-        out.write_str("a share between 0 and 1")
-    }
-    fn visit_i64<E: Error>(self, number: i64) -> Result<Threshold, E> {
-        Ratio::deserialize(number.into_deserializer()).map(Threshold)
-    }
-    fn visit_f64<E: Error>(self, number: f64) -> Result<Threshold, E> {
-        Ratio::deserialize(number.into_deserializer()).map(Threshold)
-    }
-    fn visit_str<E: Error>(self, text: &str) -> Result<Threshold, E> {
-        let share = |text: &str| Ratio::deserialize(text.trim().into_deserializer());
-        let after = |sign: &str| text.trim().strip_prefix(sign).filter(|rest| ratio_of(rest.trim()).is_some());
-        let wrong = |expected: &str, hint: &str| E::custom(format!("expected {expected}, found `{text}`\n{hint}"));
-        match (after(">=").or(after("≥")), after(">")) {
-            (Some(_), _) if self.is_strict_key => Err(wrong("a share to exceed", "this key is strict: remove the `>=`")),
-            (Some(rest), _) => share(rest),
-            (_, Some(rest)) if self.is_strict_key => share(rest),
-            (_, Some(rest)) => share(rest)?.strict().ok_or_else(|| wrong("a share that can be exceeded", "write `\"100%\"`")),
-            (None, None) => share(text),
-        }
-        .map(Threshold)
+/// Parses a share with an optional `>` or `>=` before it.
+fn parse_threshold(found: Unexpected, is_strict_key: bool) -> Parsed<Ratio> {
+    let Unexpected::Str(text) = found else { return parse_share(found) };
+    let share = |text: &str| parse_share(Unexpected::Str(text.trim()));
+    let after = |sign: &str| text.trim().strip_prefix(sign).filter(|rest| ratio_of(rest.trim()).is_some());
+    let wrong = |expected: &str, hint: &str| Error::custom(format!("expected {expected}, found `{text}`\n{hint}"));
+    let strict = |share: Ratio| share.strict().ok_or_else(|| wrong("a share that can be exceeded", "write `\"100%\"`"));
+    match (after(">=").or(after("≥")), after(">")) {
+        (Some(_), _) if is_strict_key => Some(Err(wrong("a share to exceed", "this key is strict: remove the `>=`"))),
+        (Some(rest), _) => share(rest),
+        (_, Some(rest)) if is_strict_key => share(rest),
+        (_, Some(rest)) => Some(share(rest)?.and_then(strict)),
+        (None, None) => share(text),
     }
 }
 

@@ -4,9 +4,10 @@
 //! holds it a whole number of times, so that equal lengths have equal texts.
 
 use super::number::{NonNegative, write_number};
+use super::scalar::{Parsed, ScalarVisitor};
 use super::share::decimal;
 use crate::units::{Clock, DAY_MS, Ticks};
-use serde::de::{Deserialize, Deserializer, Error, Visitor};
+use serde::de::{Deserialize, Deserializer, Error, Unexpected};
 use serde::ser::{Serialize, Serializer};
 use std::fmt;
 
@@ -69,41 +70,24 @@ impl fmt::Display for Length {
     }
 }
 
-struct LengthVisitor;
-
-impl LengthVisitor {
-    fn unit_missing<E: Error>(number: &dyn fmt::Display) -> E {
-        E::custom(format!(
-            "expected a length of time, found {number}\nwrite the unit too, as in `\"{number} hours\"` or `\"{number} days\"`"
-        ))
-    }
-}
-
-impl Visitor<'_> for LengthVisitor {
-    type Value = Length;
-    fn expecting(&self, out: &mut fmt::Formatter) -> fmt::Result {
-        out.write_str("a length of time such as `\"7 days\"`")
-    }
-    fn visit_i64<E: Error>(self, number: i64) -> Result<Length, E> {
-        Err(Self::unit_missing(&number))
-    }
-    fn visit_f64<E: Error>(self, number: f64) -> Result<Length, E> {
-        Err(Self::unit_missing(&number))
-    }
-    fn visit_str<E: Error>(self, text: &str) -> Result<Length, E> {
-        let hint = match text.trim_start().starts_with('-') {
-            true => "a length of time cannot be negative: remove the minus sign",
-            false => {
-                "write a number and a unit: milliseconds, seconds, minutes, hours, days, weeks, months (30 days) or years (365 days)"
-            }
-        };
-        Length::parse(text).ok_or_else(|| E::custom(format!("expected a length of time, found `{text}`\n{hint}")))
-    }
+fn parse_length(found: Unexpected) -> Parsed<Length> {
+    const NEGATIVE_HINT: &str = "a length of time cannot be negative: remove the minus sign";
+    const UNITS_HINT: &str =
+        "write a number and a unit: milliseconds, seconds, minutes, hours, days, weeks, months (30 days) or years (365 days)";
+    let no_unit = |number: String| format!("{number}\nwrite the unit too, as in `\"{number} hours\"` or `\"{number} days\"`");
+    let hint = |text: &str| if text.trim_start().starts_with('-') { NEGATIVE_HINT } else { UNITS_HINT };
+    let length = match found {
+        Unexpected::Signed(number) => Err(no_unit(number.to_string())),
+        Unexpected::Float(number) => Err(no_unit(number.to_string())),
+        Unexpected::Str(text) => Length::parse(text).ok_or_else(|| format!("`{text}`\n{}", hint(text))),
+        _ => return None,
+    };
+    Some(length.map_err(|found| Error::custom(format!("expected a length of time, found {found}"))))
 }
 
 impl<'de> Deserialize<'de> for Length {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        deserializer.deserialize_any(LengthVisitor)
+        deserializer.deserialize_any(ScalarVisitor("a length of time such as `\"7 days\"`", parse_length))
     }
 }
 
@@ -162,28 +146,19 @@ impl fmt::Display for Rate {
     }
 }
 
-struct RateVisitor;
-
-impl Visitor<'_> for RateVisitor {
-    type Value = Rate;
-    fn expecting(&self, out: &mut fmt::Formatter) -> fmt::Result {
-        out.write_str(Rate::EXPECTED)
-    }
-    fn visit_i64<E: Error>(self, number: i64) -> Result<Rate, E> {
-        self.visit_f64(number as f64)
-    }
-    fn visit_f64<E: Error>(self, number: f64) -> Result<Rate, E> {
-        let number = NonNegative::new(number).ok_or_else(|| Rate::refused(&number))?;
-        Ok(Rate { count: number.0, within: Length::days(1) })
-    }
-    fn visit_str<E: Error>(self, text: &str) -> Result<Rate, E> {
-        Rate::parse(text).ok_or_else(|| Rate::refused(&format_args!("`{text}`")))
-    }
+fn parse_rate(found: Unexpected) -> Parsed<Rate> {
+    let count = match found {
+        Unexpected::Signed(number) => number as f64,
+        Unexpected::Float(number) => number,
+        Unexpected::Str(text) => return Some(Rate::parse(text).ok_or_else(|| Rate::refused(&format_args!("`{text}`")))),
+        _ => return None,
+    };
+    Some(NonNegative::new(count).map(|_| Rate { count, within: Length::days(1) }).ok_or_else(|| Rate::refused(&count)))
 }
 
 impl<'de> Deserialize<'de> for Rate {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        deserializer.deserialize_any(RateVisitor)
+        deserializer.deserialize_any(ScalarVisitor(Rate::EXPECTED, parse_rate))
     }
 }
 
