@@ -30,10 +30,7 @@ impl Concentration {
     pub fn of(held: impl Into<Vec<u64>>) -> Option<Concentration> {
         let sorted = largest_first(held);
         let whole: u128 = sorted.iter().copied().map(u128::from).sum();
-        let top = u128::from(*sorted.first()?);
-        if whole == 0 {
-            return None;
-        }
+        let top = *sorted.first().filter(|_| whole > 0)?;
         let n = sorted.len() as f64;
         let shares = || sorted.iter().rev().map(|&part| part as f64 / whole as f64);
         let hhi: f64 = shares().map(|share| share * share).sum();
@@ -71,12 +68,10 @@ pub fn largest_first(held: impl Into<Vec<u64>>) -> Vec<u64> {
 /// * `sorted`: as [`largest_first`] gives it.
 pub fn fewest(sorted: &[u64], holds: impl Fn(usize, u128) -> bool) -> Option<usize> {
     let mut together = 0;
-    let reached = sorted.iter().enumerate().find(|(holders, own)| {
-        let holds = holds(*holders, together);
-        together += u128::from(**own);
-        holds
-    });
-    reached.map(|(holders, _)| holders).or_else(|| holds(sorted.len(), together).then_some(sorted.len()))
+    std::iter::once(&0).chain(sorted).enumerate().position(|(holders, last)| {
+        together += u128::from(*last);
+        holds(holders, together)
+    })
 }
 
 #[cfg(test)]

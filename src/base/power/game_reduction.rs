@@ -30,6 +30,7 @@ pub(super) struct Reduction {
 impl Reduction {
     /// The small twin of a game.
     pub(super) fn of(game: &Game) -> Reduction {
+        let reach = |game: &Game| highest_reachable_quota(game.quotas(), game.total());
         let dual = game.dual();
         if reach(&dual) < reach(game) { Reduction::by_class(&dual, true) } else { Reduction::by_class(game, false) }
     }
@@ -79,10 +80,6 @@ impl Reduction {
     pub(super) fn weights(&self) -> impl Iterator<Item = u64> {
         self.classes.iter().flat_map(|class| std::iter::repeat_n(class.weight, class.members))
     }
-}
-
-fn reach(game: &Game) -> u128 {
-    highest_reachable_quota(game.quotas(), game.total())
 }
 
 fn highest_reachable_quota(quotas: &[u128], total: u128) -> u128 {

@@ -126,7 +126,8 @@ fn banzhaf(n_players: usize, draws: u32, stream: &mut Stream, mut look: impl FnM
     let mut coalition = vec![false; n_players];
     let mut turns = vec![false; n_players];
     let mut seen = vec![Swings::default(); n_players];
-    let (mut won, mut turned, mut turned_squared, mut with_turns) = (0.0, 0.0, 0.0, 0.0);
+    // `turned` and `turned_squared` sum over draws the number of players who could have turned the decision.
+    let (mut won, mut turned, mut turned_squared, mut with_turns) = (0.0, 0.0_f64, 0.0_f64, 0.0);
     for _ in 0..draws {
         coalition.iter_mut().for_each(|is_in| *is_in = stream.uniform() < 0.5);
         let winning = look(&coalition, &mut turns);
@@ -143,38 +144,27 @@ fn banzhaf(n_players: usize, draws: u32, stream: &mut Stream, mut look: impl FnM
     }
     let n = f64::from(draws);
     let shares = |count: fn(&Swings) -> f64, whole: f64| seen.iter().map(|of| wilson(count(of), whole)).collect();
-    let sums = Sums { turned, turned_squared, with_turns };
+    // A player's share of all swings: a ratio of two means, whose variance is that of `x - r t` over `mean(t)^2`.
+    let normalised = |of: &Swings| {
+        let hits = of.leaving + of.joining;
+        let value = hits / turned;
+        let squares = hits - 2.0 * value * of.alongside + value * value * turned_squared;
+        let error = Z * math::sqrt(squares.max(0.0)) / turned;
+        // Nobody or nobody else was ever seen to turn anything: the linear error is 0, and the true share need not be an end.
+        let ends = wilson(if hits > 0.0 { with_turns } else { 0.0 }, with_turns);
+        let lowest = if hits < turned { value - error } else { ends.low };
+        let highest = if hits > 0.0 { value + error } else { ends.high };
+        Estimate { value, low: lowest.max(0.0), high: highest.min(1.0) }
+    };
     Banzhaf {
         method: Method::Sampled { draws },
         counts: None,
         absolute: shares(|of| of.leaving + of.joining, n),
-        normalised: (turned > 0.0).then(|| seen.iter().map(|of| sums.share_of(of)).collect()),
+        normalised: (turned > 0.0).then(|| seen.iter().map(normalised).collect()),
         act: wilson(won, n),
         // A winning coalition that the player turns has the player in it; a losing one has not.
         prevent: (won > 0.0).then(|| shares(|of| of.leaving, won)),
         initiate: (won < n).then(|| shares(|of| of.joining, n - won)),
-    }
-}
-
-/// Sums over draws of the number of players who could have turned the decision.
-struct Sums {
-    turned: f64,
-    turned_squared: f64,
-    with_turns: f64,
-}
-
-impl Sums {
-    /// A player's share of all swings: a ratio of two means, whose variance is that of `x - r t` over `mean(t)^2`.
-    fn share_of(&self, of: &Swings) -> Estimate {
-        let hits = of.leaving + of.joining;
-        let value = hits / self.turned;
-        let squares = hits - 2.0 * value * of.alongside + value * value * self.turned_squared;
-        let error = Z * math::sqrt(squares.max(0.0)) / self.turned;
-        // Nobody or nobody else was ever seen to turn anything: the linear error is 0, and the true share need not be an end.
-        let ends = wilson(if hits > 0.0 { self.with_turns } else { 0.0 }, self.with_turns);
-        let lowest = if hits < self.turned { value - error } else { ends.low };
-        let highest = if hits > 0.0 { value + error } else { ends.high };
-        Estimate { value, low: lowest.max(0.0), high: highest.min(1.0) }
     }
 }
 

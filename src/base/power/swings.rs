@@ -26,8 +26,7 @@ pub(super) struct Swings {
 pub(super) fn binomials(n: usize) -> Vec<BigUint> {
     let mut row = vec![BigUint::from(1_u8)];
     for k in 0..n {
-        let next = &row[k] * (n - k) / (k + 1);
-        row.push(next);
+        row.push(&row[k] * (n - k) / (k + 1));
     }
     row
 }

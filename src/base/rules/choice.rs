@@ -238,11 +238,9 @@ impl Choice {
                 for (points, power) in ballots {
                     // "None of these" has all points or none.
                     let most = |at: usize| if at + 1 == n { 1 } else { u64::from(TOP) };
-                    let part = |(at, points): (usize, &u32)| Ratio { num: (*points).into(), den: most(at) }.floor_of(power);
-                    votes
-                        .iter_mut()
-                        .zip(points.iter().enumerate().map(part))
-                        .for_each(|(votes, part)| *votes += u128::from(part));
+                    for (at, points) in points.iter().enumerate() {
+                        votes[at] += u128::from(Ratio { num: (*points).into(), den: most(at) }.floor_of(power));
+                    }
                 }
             }
             Form::Weighted => votes.copy_from_slice(counting.count(n, numbers, powers, false)),

@@ -208,12 +208,10 @@ impl Rule for Council {
         let passes = match (self.committees, self.approvals) {
             (None, 0) => "it needs no approval".to_owned(),
             (None, n) => format!("it passes when {} of them {}", count(n), approve(n)),
-            (Some(groups), n) => format!(
-                "it passes when it has {} within {}{} of their groups",
-                counted(n, "approval"),
-                if groups == 1 { "" } else { "each of " },
-                count(groups)
-            ),
+            (Some(groups), n) => {
+                let each = if groups == 1 { "" } else { "each of " };
+                format!("it passes when it has {} within {each}{} of their groups", counted(n, "approval"), count(groups))
+            }
         };
         Prose::of(format!("{what} goes to {who}{meeting}"))
             .and(passes)

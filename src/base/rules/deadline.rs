@@ -56,11 +56,8 @@ impl Early {
                     (Count { no: count.no + rest, ..count }, vetoes + rest),
                     (Count { abstain: count.abstain + rest, ..count }, vetoes),
                 ];
-                if may_end && all.seats > 0 && extremes.into_iter().all(|tally| result(tally) == now) {
-                    now
-                } else {
-                    Verdict::Open
-                }
+                let is_certain = || all.seats > 0 && extremes.into_iter().all(|tally| result(tally) == now);
+                if may_end && is_certain() { now } else { Verdict::Open }
             }
         }
     }
@@ -111,15 +108,13 @@ pub enum Late<T = Ticks> {
 impl Late<Length> {
     /// The same in ticks, for a vote with this period and quorum.
     pub fn resolved(self, period: Option<Length>, quorum: Quorum, draft: &mut dyn Draft) -> Late {
-        let Some(period) = period.filter(|_| self != Late::Never) else {
-            if self != Late::Never {
+        match (self, period) {
+            (Late::Never, _) => Late::Never,
+            (_, None) => {
                 draft.refuse("late", "only a vote with a `period` can last longer", "add a `period`, or take `late` out");
+                Late::Never
             }
-            return Late::Never;
-        };
-        match self {
-            Late::Never => Late::Never,
-            Late::QuorumExtends(extension) => {
+            (Late::QuorumExtends(extension), Some(_)) => {
                 if quorum == Quorum::None {
                     let hint = "add a `quorum`, or take `late` out";
                     draft.refuse("late", "a vote without a quorum is never extended by it", hint);
@@ -127,7 +122,7 @@ impl Late<Length> {
                 draft.above_zero("late.quorum_extends", extension);
                 Late::QuorumExtends(draft.ticks("late.quorum_extends", extension))
             }
-            Late::ObjectionOnly { last, lasts } => {
+            (Late::ObjectionOnly { last, lasts }, Some(period)) => {
                 let keys = ["late.objection_only.last", "late.objection_only.lasts"];
                 draft.above_zero(keys[0], last);
                 draft.above_zero(keys[1], lasts);

@@ -206,14 +206,13 @@ impl Exit {
             Takes::ProRata => Prose::of("those who leave take along their share of the uncommitted money"),
             Takes::Deposit => Prose::of("those who leave take along all that they have paid in"),
         };
-        takes.and_if(self.penalty.num > 0, format!("they forfeit {} of that claim", exact_part(self.penalty))).and(
-            match self.paid {
-                PaidOut::Batch => {
-                    "if the uncommitted money falls short, the payments to all who leave on the same day are reduced in proportion"
-                }
-                PaidOut::FirstCome => "they are paid in the order of their notices, as long as the uncommitted money lasts",
-            },
-        )
+        let paid = match self.paid {
+            PaidOut::Batch => {
+                "if the uncommitted money falls short, the payments to all who leave on the same day are reduced in proportion"
+            }
+            PaidOut::FirstCome => "they are paid in the order of their notices, as long as the uncommitted money lasts",
+        };
+        takes.and_if(self.penalty.num > 0, format!("they forfeit {} of that claim", exact_part(self.penalty))).and(paid)
     }
 }
 

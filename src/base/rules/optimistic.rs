@@ -232,12 +232,8 @@ impl Rule for Optimistic {
             Objections::Votes(weight) => format!("members with {} do", (article.votes)(*weight)),
             Objections::Groups(tiers) => {
                 let tier = |tier: &GroupTier| {
-                    format!(
-                        "{} in {}{}",
-                        part(tier.each),
-                        if tier.count == 1 { "" } else { "each of " },
-                        counted(tier.count, "group")
-                    )
+                    let each = if tier.count == 1 { "" } else { "each of " };
+                    format!("{} in {each}{}", part(tier.each), counted(tier.count, "group"))
                 };
                 tiers.iter().map(tier).collect::<Vec<_>>().join(" or ") + " do"
             }

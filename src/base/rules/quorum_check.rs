@@ -39,12 +39,7 @@ impl Quorum {
             QuorumBase::No => |had| format!("{{ against = {} }}", share_below(had)),
         };
         let had = Ratio { num: counted.of(facts).weight.0, den: facts.electorate.weight.0.max(1) };
-        (*self != Quorum::None).then(|| QuorumCheck {
-            key: "quorum",
-            counted,
-            had,
-            is_met: self.is_met(rounding, facts),
-            lowered,
-        })
+        let is_met = self.is_met(rounding, facts);
+        (*self != Quorum::None).then_some(QuorumCheck { key: "quorum", counted, had, is_met, lowered })
     }
 }

@@ -289,12 +289,7 @@ pub trait Rule {
 
     /// What an ending of its stage means for the proposal.
     fn outcome(&self, ending: Ending) -> &'static str {
-        let [passes, blocks, lapses] = self.outcomes();
-        match ending {
-            Ending::Pass => passes,
-            Ending::Block => blocks,
-            Ending::Lapse => lapses,
-        }
+        self.outcomes()[ending as usize]
     }
 
     /// Who stops a proposal, in a few words.

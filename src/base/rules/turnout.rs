@@ -2,25 +2,15 @@
 
 use crate::units::Ratio;
 
-/// Parts in one whole of [`Decimal`].
+/// Parts in one whole of a number with 18 decimals, as Cosmos keeps them.
 const WHOLE: u128 = 1_000_000_000_000_000_000;
 
-/// A number from 0 with 18 decimals, as Cosmos keeps them.
-#[derive(Clone, Copy)]
-struct Decimal(u128);
-
-impl Decimal {
-    /// The decimal next to a share, rounded down; more than the whole counts as all of it.
-    fn of(share: Ratio) -> Decimal {
-        Decimal(u128::from(share.num.min(share.den)) * WHOLE / u128::from(share.den))
-    }
-
-    /// The product to the nearest decimal; of two equally near the even one.
-    fn times(self, other: Decimal) -> Decimal {
-        let (product, half) = (self.0 * other.0, WHOLE / 2);
-        let (floor, rest) = (product / WHOLE, product % WHOLE);
-        Decimal(floor + u128::from(rest > half || rest == half && floor % 2 == 1))
-    }
+/// Returns so many tenths of a share, in parts of [`WHOLE`]. The share is capped at 1 and rounded down to 18 decimals; the
+/// product is rounded half to even.
+fn tenths_of(tenths: u128, share: Ratio) -> u128 {
+    let product = tenths * (u128::from(share.num.min(share.den)) * WHOLE / u128::from(share.den));
+    let (floor, rest) = (product / 10, product % 10);
+    floor + u128::from(rest > 5 || rest == 5 && floor % 2 == 1)
 }
 
 /// The usual turnout after one more vote: `0.8 usual + 0.2 turnout`, kept in 18 decimals; a turnout above 1 counts as 1.
@@ -28,7 +18,7 @@ impl Decimal {
 /// # Source
 /// AtomOne's `x/gov/keeper/participation_ema.go`, cosmos/cosmos-sdk @00b6c724.
 pub fn next_usual(usual: Ratio, turnout: Ratio) -> Ratio {
-    let [kept, new] = [(8, usual), (2, turnout)].map(|(tenths, share)| Decimal(WHOLE / 10 * tenths).times(Decimal::of(share)).0);
+    let (kept, new) = (tenths_of(8, usual), tenths_of(2, turnout));
     Ratio { num: u64::try_from(kept + new).expect("a share is at most one whole"), den: WHOLE as u64 }
 }
 

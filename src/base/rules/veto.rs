@@ -57,10 +57,8 @@ impl Veto {
     }
 
     pub(super) fn provision(self) -> String {
-        format!(
-            "a vote against can be a veto; it fails if {} of the votes cast, abstentions included, are vetoes",
-            self.threshold()
-        )
+        let threshold = self.threshold();
+        format!("a vote against can be a veto; it fails if {threshold} of the votes cast, abstentions included, are vetoes")
     }
 }
 

@@ -215,10 +215,7 @@ impl Weighting {
     /// The cap is rounded down to the unit of weight, so that a capped seat never carries more than its share of `total`. It
     /// may carry more than that share of the weight that is left after capping.
     pub fn capped(&self, uncapped: Weight, total: Weight) -> Weight {
-        match self.cap {
-            Some(cap) => uncapped.min(Weight(cap.floor_of(total.0))),
-            None => uncapped,
-        }
+        self.cap.map_or(uncapped, |cap| uncapped.min(Weight(cap.floor_of(total.0))))
     }
 
     /// In words; none for one vote a seat.

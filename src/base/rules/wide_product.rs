@@ -8,31 +8,25 @@ impl Wide {
     /// The product of up to five factors.
     pub fn product<const N: usize>(factors: [u64; N]) -> Wide {
         const { assert!(N <= 5) }
-        factors.into_iter().fold(Wide([0, 0, 0, 0, 1]), Wide::times)
+        factors.into_iter().fold(Wide([0, 0, 0, 0, 1]), |product, factor| product.mul_add(factor, Wide([0; 5])))
     }
 
     /// The sum. Both parts must be products of at most four factors, which leaves room for the carry.
     pub fn plus(self, other: Wide) -> Wide {
-        let mut sum = [0; 5];
+        self.mul_add(1, other)
+    }
+
+    /// Returns `self * factor + term`.
+    #[inline]
+    fn mul_add(mut self, factor: u64, term: Wide) -> Wide {
         let mut carry = 0;
-        for limb in (0..5).rev() {
-            let digit = u128::from(self.0[limb]) + u128::from(other.0[limb]) + carry;
-            sum[limb] = digit as u64;
+        for (limb, added) in self.0.iter_mut().zip(term.0).rev() {
+            let digit = u128::from(*limb) * u128::from(factor) + u128::from(added) + carry;
+            *limb = digit as u64;
             carry = digit >> 64;
         }
         assert!(carry == 0, "a sum of thresholds fits in 320 bits");
-        Wide(sum)
-    }
-
-    fn times(self, factor: u64) -> Wide {
-        let mut product = [0; 5];
-        let mut carry = 0;
-        for limb in (0..5).rev() {
-            let digit = u128::from(self.0[limb]) * u128::from(factor) + carry;
-            product[limb] = digit as u64;
-            carry = digit >> 64;
-        }
-        Wide(product)
+        self
     }
 }
 

@@ -101,10 +101,8 @@ impl Crossing {
             let times = drawn(units.len());
             units.into_iter().zip(times).collect::<BTreeMap<usize, f64>>()
         });
-        self.rows
-            .iter()
-            .map(|row| [0, 1].map(|side| times[side].get(&row[side]).copied().unwrap_or(1.0)).iter().product())
-            .collect()
+        let times_drawn = |row: &[usize; 2], side: usize| times[side].get(&row[side]).copied().unwrap_or(1.0);
+        self.rows.iter().map(|row| times_drawn(row, 0) * times_drawn(row, 1)).collect()
     }
 }
 

@@ -57,11 +57,8 @@ pub fn one_way(groups: &[Vec<f64>]) -> Option<f64> {
     if freedom[0] < 1.0 || freedom[1] < 1.0 {
         return None;
     }
-    Some(if within > 0.0 {
-        f_tail(between / freedom[0] / (within / freedom[1]), freedom)
-    } else {
-        f64::from(u8::from(between <= 0.0))
-    })
+    let ratio = between / freedom[0] / (within / freedom[1]);
+    Some(if within > 0.0 { f_tail(ratio, freedom) } else { f64::from(u8::from(between <= 0.0)) })
 }
 
 /// Fisher's exact p value of two shares, each so many of so many.

@@ -30,16 +30,9 @@ struct ContingencyTable {
 
 impl ContingencyTable {
     fn from_pairs(a: &[f64], b: &[f64]) -> ContingencyTable {
-        let mut table = ContingencyTable { both: 0, only_a: 0, only_b: 0, neither: 0 };
-        for (a, b) in a.iter().zip(b) {
-            match (*a >= 0.5, *b >= 0.5) {
-                (true, true) => table.both += 1,
-                (true, false) => table.only_a += 1,
-                (false, true) => table.only_b += 1,
-                (false, false) => table.neither += 1,
-            }
-        }
-        table
+        let count = |in_a, in_b| a.iter().zip(b).filter(|(a, b)| (**a >= 0.5, **b >= 0.5) == (in_a, in_b)).count();
+        let (only_a, only_b) = (count(true, false), count(false, true));
+        ContingencyTable { both: count(true, true), only_a, only_b, neither: count(false, false) }
     }
 
     /// The interval of the share of `b` less that of `a`: Wilson's ends of the two, put together as their correlation says.

@@ -46,11 +46,8 @@ pub fn sights(
 ) -> Vec<Sight> {
     let sign = more.map(|more| if more { 1.0 } else { -1.0 });
     let score = |idx: usize| summaries[idx].map(|summary| sign.unwrap_or(0.0) * summary.mean);
-    let best = sign.and_then(|_| {
-        (0..summaries.len())
-            .filter(|&idx| score(idx).is_some())
-            .reduce(|best, idx| if score(idx) > score(best) { idx } else { best })
-    });
+    let ranked = (0..summaries.len()).filter(|&idx| sign.is_some() && score(idx).is_some());
+    let best = ranked.reduce(|best, idx| if score(idx) > score(best) { idx } else { best });
     let n = summaries.iter().flatten().count();
     let sight = |idx: usize| {
         let open = best.filter(|&best| idx != best && summaries[idx].is_some());

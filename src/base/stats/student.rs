@@ -59,10 +59,8 @@ fn absolute_value_density(t: f64, freedom: f64) -> f64 {
 /// # Source
 /// NIST Digital Library of Mathematical Functions, 8.17.22, by Lentz's method; mirrored where the fraction converges slowly.
 fn incomplete_beta(x: f64, a: f64, b: f64) -> f64 {
-    if x > (a + 1.0) / (a + b + 2.0) {
-        return 1.0 - incomplete_beta_below_mean(1.0 - x, b, a);
-    }
-    incomplete_beta_below_mean(x, a, b)
+    let is_above_mean = x > (a + 1.0) / (a + b + 2.0);
+    if is_above_mean { 1.0 - incomplete_beta_below_mean(1.0 - x, b, a) } else { incomplete_beta_below_mean(x, a, b) }
 }
 
 fn incomplete_beta_below_mean(x: f64, a: f64, b: f64) -> f64 {

@@ -60,12 +60,9 @@ fn step(opinions: &[BigInt], reach: &BigInt) -> (Vec<BigInt>, BigInt) {
 }
 
 fn ended(opinions: &[BigInt], unit: &BigInt, steps: usize) -> Equilibrium {
-    let mut ended = Equilibrium { positions: Vec::new(), sizes: Vec::new(), steps };
-    for group in opinions.chunk_by(|a, b| a == b) {
-        ended.positions.push(quotient(&group[0], unit));
-        ended.sizes.push(group.len());
-    }
-    ended
+    let clusters = opinions.chunk_by(|a, b| a == b);
+    let (positions, sizes) = clusters.map(|cluster| (quotient(&cluster[0], unit), cluster.len())).unzip();
+    Equilibrium { positions, sizes, steps }
 }
 
 /// The float next to a quotient of whole numbers of any size.

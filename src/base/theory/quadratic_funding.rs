@@ -122,8 +122,7 @@ pub fn gitcoin(grants: &[Gifts], threshold: f64, pool: f64) -> Vec<f64> {
     let share =
         |pair: (u32, u32), root: f64| if together[&pair] > 0.0 { root * (threshold + 1.0) / together[&pair] } else { 0.0 };
     let matched: Vec<f64> = grants.iter().map(|gifts| pairs(gifts).map(|(pair, root)| share(pair, root)).sum()).collect();
-    let asked: f64 = matched.iter().sum();
-    let scale = scale(asked, pool);
+    let scale = scale(matched.iter().sum(), pool);
     matched.into_iter().map(|matched| matched * scale).collect()
 }
 

@@ -116,17 +116,13 @@ impl Compound {
             }
             for ((part, whole), sums) in parts.iter().zip(&wholes).zip(&mut groups) {
                 let others = subtract_tallies(&tally, part);
-                sums.add(
-                    chance,
-                    [&others, &add_tallies(&others, whole)].map(|tally| (self.chance(tally, PanelDraw::Fair) - chance).abs()),
-                );
+                let without_and_with = [&others, &add_tallies(&others, whole)];
+                sums.add(chance, without_and_with.map(|tally| (self.chance(tally, PanelDraw::Fair) - chance).abs()));
             }
             let all: f64 = by_group.iter().sum();
-            equals
-                .iter_mut()
-                .zip(by_class)
-                .chain(groups.iter_mut().zip(by_group))
-                .for_each(|(sums, own)| sums.swings.add(own, all));
+            for (sums, own) in equals.iter_mut().zip(by_class).chain(groups.iter_mut().zip(by_group)) {
+                sums.swings.add(own, all);
+            }
             stream.shuffle(&mut order);
             let pivot = self.pivot(&order, stream.uniform());
             equals[class_of[pivot]].pivots += 1.0;

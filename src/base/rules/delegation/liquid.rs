@@ -20,10 +20,7 @@ pub fn follow(
     // Brent's way to notice a circle: a landmark that is set again after 1, 2, 4, 8 ... steps.
     let (mut at, mut landmark, mut until) = (start, start, 1);
     let mut hops = 0;
-    loop {
-        if votes(at) {
-            return Some((at, hops));
-        }
+    while !votes(at) {
         if most.is_some_and(|most| hops >= most) {
             return None;
         }
@@ -36,6 +33,7 @@ pub fn follow(
             (landmark, until) = (at, until * 2);
         }
     }
+    Some((at, hops))
 }
 
 /// How the weight of a member who does not vote follows the delegate's ballot. Weight delegated in a cycle is lost.

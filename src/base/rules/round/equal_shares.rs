@@ -37,13 +37,10 @@ pub fn share_out(budget: Money, table: &mut Table) {
 }
 
 fn fill_purses(budget: Money, table: &mut Table) {
-    let n = table.requests.len();
+    let n = table.requests.len().max(1);
     let weight_of = |row: &[u64]| row.iter().copied().max().unwrap_or(0);
     let Table { approvals, purses, .. } = table;
     purses.clear();
-    if n == 0 {
-        return;
-    }
     let whole: u128 = approvals.chunks_exact(n).map(|row| u128::from(weight_of(row))).sum();
     purses.extend(approvals.chunks_exact(n).map(|row| {
         let part = u128::from(budget.0) * u128::from(weight_of(row)) / whole.max(1);

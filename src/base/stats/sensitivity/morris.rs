@@ -1,6 +1,6 @@
 //! Morris screening: the elementary effects of each input, by trajectory.
 
-use super::resample::{by_signs, differences, mean_of, middle, once, resampled, weighted};
+use super::resample::{by_signs, differences, middle, once, resampled, weighted};
 use super::{Cell, Estimate, How, Luck, Measure, WALKS};
 use crate::math;
 use crate::stats::{Crossing, mean};
@@ -36,7 +36,7 @@ pub fn morris(samples: &[Vec<f64>], outcomes: &[Cell], luck: Luck) -> Vec<Estima
     for (input, values) in values.iter().enumerate() {
         let whole = effect_statistics(values, &once(n));
         let intervals = whole.map(|_| spread.next().and_then(|spread| middle(spread, n)));
-        let Some((_, there)) = mean_of(values) else { continue };
+        let there @ 1.. = values.iter().flatten().count() else { continue };
         for ((measure, value), interval) in [Measure::MuStar, Measure::Mu, Measure::Sigma].into_iter().zip(whole).zip(intervals) {
             let interval = interval.filter(|_| there >= WALKS);
             let estimate = |value| Estimate { input: Some(input), measure, value, interval, how: How::Bootstrap, n: there };

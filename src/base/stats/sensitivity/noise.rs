@@ -24,7 +24,7 @@ pub fn noise(outcomes: &[Cell]) -> Vec<Estimate> {
     let replicates = there.iter().map(|cell| cell.len()).max().unwrap_or(0);
     let of_replicate = |r: usize| mean(&there.iter().filter_map(|cell| *cell.get(r)?).collect::<Vec<f64>>());
     let shifts: Vec<Option<f64>> = (0..replicates).map(of_replicate).collect();
-    let grand = mean(&shifts.iter().flatten().copied().collect::<Vec<f64>>()).unwrap_or(0.0);
+    let grand = level(&shifts).unwrap_or(0.0);
     let rows: Vec<Row> = there.iter().map(|cell| Row::from_cell(cell, &shifts, grand)).collect();
     let shared = shifts.iter().flatten().map(|shift| (shift - grand) * (shift - grand)).sum::<f64>() / (replicates as f64 - 1.0);
     let estimate = |(measure, value): (Measure, Option<f64>)| {

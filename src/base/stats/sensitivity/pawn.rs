@@ -1,7 +1,6 @@
 //! PAWN: how far an input moves the distribution of the outcome, whatever its shape.
 
-use super::resample::mean_of;
-use crate::stats::quantile;
+use crate::stats::{mean, quantile};
 
 /// Rows in a slice at least, and slices at most.
 const MIN_ROWS_PER_SLICE: usize = 10;
@@ -62,6 +61,5 @@ pub fn pawn(steps: &[Vec<usize>], slices: &[usize], weights: &[f64]) -> Option<f
         }
         look(&below, all);
     }
-    let distances: Vec<Option<f64>> = (0..n).map(|slice| (sizes[slice] > 0.0).then(|| largest[slice])).collect();
-    mean_of(&distances).map(|(mean, _)| mean)
+    mean(&(0..n).filter(|&slice| sizes[slice] > 0.0).map(|slice| largest[slice]).collect::<Vec<f64>>())
 }

@@ -53,12 +53,8 @@ pub fn differences(from: &Cell, to: &Cell) -> Vec<f64> {
 /// Many draws, by statistic; each has dice of its own.
 fn draw_statistics(luck: Luck, what: &str, of: impl Fn(&mut Stream) -> Vec<Option<f64>> + Sync) -> Vec<Vec<f64>> {
     let draw = |draw: u64| of(&mut luck.dice.stream(Purpose::Resample, luck.subject, Key::of(what).nth(draw), 0));
-    by_statistic((0..RESAMPLE_COUNT).into_par_iter().map(draw).collect())
-}
-
-fn by_statistic(draws: Vec<Vec<Option<f64>>>) -> Vec<Vec<f64>> {
-    let n = draws.first().map_or(0, Vec::len);
-    (0..n).map(|statistic| draws.iter().filter_map(|draw| draw[statistic]).collect()).collect()
+    let draws: Vec<Vec<Option<f64>>> = (0..RESAMPLE_COUNT).into_par_iter().map(draw).collect();
+    (0..draws[0].len()).map(|statistic| draws.iter().filter_map(|draw| draw[statistic]).collect()).collect()
 }
 
 /// The least number of resamples with a value that an interval is made of.
@@ -109,10 +105,4 @@ pub fn weighted(values: &[Option<f64>], weights: &[f64]) -> Option<f64> {
 /// Every row counts once.
 pub fn once(n: usize) -> Vec<f64> {
     vec![1.0; n]
-}
-
-/// Mean of the values that are there, and how many are.
-pub fn mean_of(values: &[Option<f64>]) -> Option<(f64, usize)> {
-    let there: Vec<f64> = values.iter().flatten().copied().collect();
-    Some((mean(&there)?, there.len()))
 }

@@ -29,10 +29,8 @@ struct Block {
 /// When rows are no whole blocks: a bug of the caller.
 pub fn sobol(k: usize, outcomes: &[Cell], luck: Luck) -> Vec<Estimate> {
     assert!(outcomes.len().is_multiple_of(k + 2), "a block has two rows more than inputs");
-    let whole: Vec<(&[Cell], Vec<f64>)> = outcomes
-        .chunks(k + 2)
-        .filter_map(|cells| Some((cells, cells.iter().map(level).collect::<Option<Vec<f64>>>()?)))
-        .collect();
+    let levels = |cells: &[Cell]| cells.iter().map(level).collect::<Option<Vec<f64>>>();
+    let whole: Vec<(&[Cell], Vec<f64>)> = outcomes.chunks(k + 2).filter_map(|cells| Some((cells, levels(cells)?))).collect();
     let n = whole.len();
     let all = || whole.iter().flat_map(|(_, levels)| levels).copied();
     let varies = all().fold(f64::INFINITY, f64::min) < all().fold(f64::NEG_INFINITY, f64::max);
