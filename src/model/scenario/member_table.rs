@@ -38,14 +38,12 @@ fn read_members(mut register: Register, shown: &str) -> MembersResult {
     let columns: Vec<(usize, &str)> = COLUMNS[1..].iter().filter_map(|name| Some((register.column(name)?, *name))).collect();
     let members: Vec<MemberFile> = (0..register.n_rows()).map(|row| read_member(&mut register, &columns, row)).collect();
     let mut problems = register.problems();
-    if members.is_empty() && problems.iter().all(|problem| problem.severity != Severity::Error) {
+    let is_sound = problems.iter().all(|problem| problem.severity != Severity::Error);
+    if is_sound && members.is_empty() {
         let problem = Problem::of_file(shown, "expected one row for each member, found none");
         problems.push(problem.hint(format!("columns are {}", error_messages::list(&COLUMNS))));
     }
-    match problems.iter().any(|problem| problem.severity == Severity::Error) {
-        true => Err(problems),
-        false => Ok((members, problems)),
-    }
+    if is_sound && !members.is_empty() { Ok((members, problems)) } else { Err(problems) }
 }
 
 fn read_member(register: &mut Register, columns: &[(usize, &str)], row: usize) -> MemberFile {

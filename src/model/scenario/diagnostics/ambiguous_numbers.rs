@@ -127,10 +127,8 @@ fn number_split_at_comma(elements: &[Node], is_open: bool) -> Option<(Range<usiz
     let (head, tail) = (numbers[at], numbers[at + 1]);
     let hint =
         format!("write `{head}{}{tail}` for one value, or `{head}, {tail}` for two", if is_grouped(at) { "" } else { "." });
-    Some((
-        elements[at].span().start..elements[at + 1].span().end,
-        (format!("`{head},{tail}` is read as two values, {head} and {tail}"), hint),
-    ))
+    let message = format!("`{head},{tail}` is read as two values, {head} and {tail}");
+    Some((elements[at].span().start..elements[at + 1].span().end, (message, hint)))
 }
 
 #[cfg(test)]

@@ -4,8 +4,7 @@ use crate::scenario::ambiguous_numbers::{has_two_meanings, plainly, without_unit
 
 /// The message of a deserialiser, reworded, and a way out if there is one. Our own messages carry it on a second line.
 pub fn reworded(message: &str) -> (String, Option<String>) {
-    let asides = [("unknown field ", "unknown key "), ("unknown variant ", "unknown word ")];
-    for (theirs, ours) in asides {
+    for (theirs, ours) in [("unknown field ", "unknown key "), ("unknown variant ", "unknown word ")] {
         if let Some(rest) = message.strip_prefix(theirs) {
             // The name may hold commas of its own; what may stand there does not.
             let (found, expected) = rest.rsplit_once("`, expected ").or(rest.rsplit_once("`, there ")).unwrap_or((rest, ""));
@@ -47,13 +46,11 @@ pub fn reworded(message: &str) -> (String, Option<String>) {
 
 /// `did you mean` the nearest of the words, or all of them if none is near.
 pub fn nearest_or_all(found: &str, words: &[&str]) -> Option<String> {
+    let having: Vec<&str> = words.iter().copied().filter(|word| found.len() > 3 && word.contains(found)).collect();
     match nearest(found, words) {
         Some(word) => Some(format!("did you mean `{word}`?")),
         None if words.is_empty() => None,
-        None if found.len() > 3 && words.iter().any(|word| word.contains(found)) => {
-            let having: Vec<&str> = words.iter().copied().filter(|word| word.contains(found)).collect();
-            Some(format!("did you mean {}?", list(&having)))
-        }
+        None if !having.is_empty() => Some(format!("did you mean {}?", list(&having))),
         None => Some(format!("expected {}", list(words))),
     }
 }

@@ -9,7 +9,7 @@
 //! hint: shares are fractions; 40 percent is `0.4`
 //! ```
 
-use annotate_snippets::{AnnotationKind, Group, Level, Origin, Renderer, Snippet};
+use annotate_snippets::{Annotation, AnnotationKind, Group, Level, Origin, Renderer, Snippet};
 use folkmoot_base::rules::Flaw;
 use folkmoot_base::text::{message_line, visible, visible_lines};
 use serde_json::{Value, json};
@@ -97,13 +97,10 @@ impl Problem {
             Severity::Warning => Level::WARNING,
             Severity::Note => Level::NOTE,
         };
-        let (message, file, excerpt) = (message_line(&self.message), visible(&self.file), self.excerpt());
+        let (message, file) = (message_line(&self.message), visible(&self.file));
         let title = level.primary_title(message.as_str());
-        let group = match &excerpt {
-            Some(Excerpt { number, line, span }) => {
-                let mark = AnnotationKind::Primary.span(span.clone());
-                title.element(Snippet::source(line.as_str()).line_start(*number).path(file.as_ref()).annotation(mark))
-            }
+        let group = match self.excerpt() {
+            Some(excerpt) => title.element(excerpt.path(file.as_ref())),
             None => title.element(Origin::path(file.as_ref())),
         };
         let renderer = if colour { Renderer::styled() } else { Renderer::plain() };
@@ -130,15 +127,15 @@ impl Problem {
     }
 
     /// The line on which the span begins, as it may be shown, and the part of the span on it: a table may go on for pages.
-    fn excerpt(&self) -> Option<Excerpt> {
+    fn excerpt(&self) -> Option<Snippet<'_, Annotation<'_>>> {
         let span = self.span_on_char_boundaries()?;
         let before = &self.text[..span.start];
         let first = before.rfind('\n').map_or(0, |newline| newline + 1);
         let line = self.text[first..].lines().next().unwrap_or_default();
         let (from, to) = ((span.start - first).min(line.len()), (span.end - first).min(line.len()));
         let [head, marked, tail] = [&line[..from], &line[from..to], &line[to..]].map(visible_lines);
-        let span = head.len()..head.len() + marked.len();
-        Some(Excerpt { number: before.matches('\n').count() + 1, line: format!("{head}{marked}{tail}"), span })
+        let mark = AnnotationKind::Primary.span(head.len()..head.len() + marked.len());
+        Some(Snippet::source(format!("{head}{marked}{tail}")).line_start(before.matches('\n').count() + 1).annotation(mark))
     }
 
     /// The problem as a program reads it.
@@ -151,15 +148,6 @@ impl Problem {
         }
         object
     }
-}
-
-/// A line of a text that is shown.
-struct Excerpt {
-    /// Its number, from 1.
-    number: usize,
-    line: String,
-    /// What of it is marked.
-    span: Range<usize>,
 }
 
 /// The errors in a scenario or experiment file, in file order, each with its place and a suggested fix.

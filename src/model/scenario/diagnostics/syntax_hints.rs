@@ -34,11 +34,8 @@ pub fn syntax_hint(text: &str, at: &Range<usize>, theirs: &str) -> SyntaxHint {
     }
     if let Some((at, _)) = text.match_indices('\r').find(|(at, _)| !text[at + 1..].starts_with('\n')) {
         let hint = "save the file with Unix (LF) or Windows (CRLF) line endings";
-        return syntax_hint(
-            at..at + 1,
-            "expected a line feed at the end of a line, found only a carriage return (classic Mac line ending)",
-            hint,
-        );
+        let message = "expected a line feed at the end of a line, found only a carriage return (classic Mac line ending)";
+        return syntax_hint(at..at + 1, message, hint);
     }
     if let Some(control) = text[at.start..].chars().next().filter(|letter| letter.is_control() && !letter.is_whitespace()) {
         let code = u32::from(control);
@@ -121,21 +118,13 @@ impl<'t> MaskedLine<'t> {
     fn new(line: &'t str) -> MaskedLine<'t> {
         let mut code = String::with_capacity(line.len());
         let mut rest = line;
-        while let Some(letter) = rest.chars().next() {
-            let length = match letter {
-                '#' => break,
-                '"' | '\'' => match string_literal_end(rest, letter) {
-                    Some(length) => {
-                        code.extend(std::iter::repeat_n(STRING_MASK, length));
-                        rest = &rest[length..];
-                        continue;
-                    }
-                    None => 1,
-                },
-                _ => letter.len_utf8(),
-            };
-            code.push_str(&rest[..length]);
-            rest = &rest[length..];
+        while let Some(letter) = rest.chars().next().filter(|letter| *letter != '#') {
+            let literal = if matches!(letter, '"' | '\'') { string_literal_end(rest, letter) } else { None };
+            match literal {
+                Some(length) => code.extend(std::iter::repeat_n(STRING_MASK, length)),
+                None => code.push(letter),
+            }
+            rest = &rest[literal.unwrap_or(letter.len_utf8())..];
         }
         MaskedLine { line, code }
     }
@@ -212,8 +201,7 @@ impl<'t> MaskedLine<'t> {
         let code = &self.code;
         let Some(equals) = code.find('=') else {
             let words = code.trim();
-            let is_entry = |letter: char| letter.is_alphanumeric();
-            if !words.starts_with(is_entry) || words.ends_with(',') || words.contains([']', '}']) {
+            if !words.starts_with(char::is_alphanumeric) || words.ends_with(',') || words.contains([']', '}']) {
                 return None;
             }
             let start = code.len() - code.trim_start().len();
@@ -283,33 +271,25 @@ fn diagnose_value(code: &str, written: &str) -> Option<(String, String)> {
     if let Some(hint) = plainly(written).filter(|_| !is_plain) {
         return Some((message(if code.contains(',') { "a number without a comma" } else { "a number in plain digits" }), hint));
     }
-    if number.starts_with('.') && number.len() > 1 && is_digits(&number[1..]) {
+    if number.starts_with('.') && number.len() > 1 && number[1..].bytes().all(|byte| byte.is_ascii_digit()) {
         return Some((message("a digit before the point"), format!("write `0{number}`")));
     }
     match code {
-        "" => return Some(("expected a value, found none".into(), "write a value after the `=`, or remove the line".into())),
-        "True" | "TRUE" | "False" | "FALSE" => {
-            return Some((message("`true` or `false`"), format!("write `{}`", code.to_lowercase())));
-        }
+        "" => Some(("expected a value, found none".into(), "write a value after the `=`, or remove the line".into())),
+        "True" | "TRUE" | "False" | "FALSE" => Some((message("`true` or `false`"), format!("write `{}`", code.to_lowercase()))),
         "null" | "NULL" | "None" | "none" | "nil" | "NA" | "N/A" => {
-            return Some((message("a value"), "TOML has no empty value: remove the line".into()));
+            Some((message("a value"), "TOML has no empty value: remove the line".into()))
         }
-        _ => {}
-    }
-    match code.chars().next()? {
-        quote @ ('"' | '\'') => {
+        _ if code.starts_with(['"', '\'']) => {
+            let quote = &code[..1];
             Some((format!("expected `{quote}` at the end of a string, found none"), format!("write {written}{quote}")))
         }
         _ if number.parse::<f64>().is_ok() || ["true", "false"].contains(&code) => None,
-        letter if letter.is_alphanumeric() => {
+        _ if code.starts_with(char::is_alphanumeric) => {
             Some((message("a text in quotes"), format!("write `\"{}\"`", written.trim_matches('"'))))
         }
         _ => None,
     }
-}
-
-fn is_digits(text: &str) -> bool {
-    !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit())
 }
 
 /// Bytes of the text in quotes that the line begins with; `None` if it does not end there.

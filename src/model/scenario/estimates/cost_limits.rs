@@ -69,12 +69,9 @@ impl Kind {
             };
             let at = *stages.iter().find(takes_over).filter(|_| stages.contains(&idx))?;
             let (upper, costs) = (&route[at].name, describe_cost_range(currency, route[at].guard.cost_above, top));
-            let message = format!("limits overlap: a proposal that costs {costs} needs both `{}` and `{upper}`", lower.name);
-            let hint = format!(
-                "if one is enough, write `cost_above = {}` here, or lower the upper limit of `{}`",
-                top.major(),
-                lower.name
-            );
+            let (name, limit) = (&lower.name, top.major());
+            let message = format!("limits overlap: a proposal that costs {costs} needs both `{name}` and `{upper}`");
+            let hint = format!("if one is enough, write `cost_above = {limit}` here, or lower the upper limit of `{name}`");
             Some(Defect::new(Flaw::GapOrOverlap, format!("decisions.{}.route.{at}.when", self.name), message, hint))
         };
         route.iter().enumerate().filter_map(overlap).collect()

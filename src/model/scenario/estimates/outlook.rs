@@ -25,17 +25,10 @@ impl Scenario {
     pub fn outlook(&self) -> Outlook {
         let loads = (0..self.cells.len()).map(|cell| self.cell_load(cell)).collect();
         let paid: f64 = self.groups.iter().map(|group| self.paid_in(group)).sum();
-        let costs = |source: &&Source| match source.pays {
-            Pays::Work(_) | Pays::AtOnce => true,
-            Pays::Nothing | Pays::Budgets => false,
-        };
+        let costs = |source: &&Source| matches!(source.pays, Pays::Work(_) | Pays::AtOnce);
         let daily: f64 = self.sources.iter().filter(costs).map(|source| self.daily_requested_cost(source)).sum();
-        let months = |days: f64| days / MONTH_DAYS;
-        Outlook {
-            loads,
-            runway_months: (paid > 0.0 && daily > 0.0).then(|| months(paid / daily)),
-            horizon_months: months(self.clock.days(self.horizon)),
-        }
+        let runway_months = (paid > 0.0 && daily > 0.0).then(|| paid / daily / MONTH_DAYS);
+        Outlook { loads, runway_months, horizon_months: self.clock.days(self.horizon) / MONTH_DAYS }
     }
 
     fn cell_load(&self, idx: usize) -> f64 {

@@ -60,12 +60,9 @@ impl Scenario {
             recesses: BTreeSet::new(),
         };
         // A walk without dates finds out which calendars there are on the way.
-        let mut bounds = walk.duration_bounds(1);
-        if walk.cycle.saturating_mul(walk.n_steps) <= MAX_STEPS {
-            walk.is_dated = true;
-            bounds = walk.duration_bounds(walk.cycle);
-        }
-        bounds
+        let undated = walk.duration_bounds(1);
+        walk.is_dated = walk.cycle.saturating_mul(walk.n_steps) <= MAX_STEPS;
+        if walk.is_dated { walk.duration_bounds(walk.cycle) } else { undated }
     }
 }
 

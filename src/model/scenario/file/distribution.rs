@@ -5,7 +5,7 @@ use folkmoot_base::written::Rate;
 use folkmoot_base::written::number::{NonNegative, Number, Positive, outside, write_number};
 use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use serde::de::value::MapAccessDeserializer;
-use serde::de::{Deserialize, Deserializer, Error, IgnoredAny, MapAccess, Visitor};
+use serde::de::{Deserialize, Deserializer, Error, IgnoredAny, MapAccess, Unexpected, Visitor};
 use serde::ser::{Serialize, Serializer};
 use std::borrow::Cow;
 use std::fmt;
@@ -22,7 +22,8 @@ impl Law {
 }
 
 /// How many items a party reads a day: a rate, a number or a law.
-#[derive(Clone, Copy, Debug, PartialEq)]
+#[derive(Clone, Copy, Debug, PartialEq, serde::Serialize)]
+#[serde(untagged)]
 pub enum Attention {
     /// `"1 item per week"`.
     Rate(Rate),
@@ -103,60 +104,47 @@ impl LawTable {
     }
 }
 
-fn fixed_law<E: Error>(found: f64) -> Result<Law, E> {
-    Number::new(found).map(|number| Law(Distribution::Fixed(number.0))).ok_or_else(|| outside(found, "a number or a law"))
+/// Reads a number, a distribution or, where allowed, a rate.
+struct LawVisitor {
+    allows_rate: bool,
 }
-
-fn read_law_table<'de, A: MapAccess<'de>>(mut map: A) -> Result<Law, A::Error> {
-    let law = LawTable::deserialize(MapAccessDeserializer::new(&mut map))?;
-    if map.next_key::<IgnoredAny>()?.is_some() {
-        return Err(A::Error::custom("expected one law, found more than one"));
-    }
-    law.into_law()
-}
-
-struct LawVisitor;
 
 impl<'de> Visitor<'de> for LawVisitor {
-    type Value = Law;
-    fn expecting(&self, out: &mut fmt::Formatter) -> fmt::Result {
-        out.write_str("a number, or a distribution such as `{ normal = { mean = 0.4, sd = 0.1 } }`")
-    }
-    fn visit_i64<E: Error>(self, found: i64) -> Result<Law, E> {
-        fixed_law(found as f64)
-    }
-    fn visit_f64<E: Error>(self, found: f64) -> Result<Law, E> {
-        fixed_law(found)
-    }
-    fn visit_map<A: MapAccess<'de>>(self, map: A) -> Result<Law, A::Error> {
-        read_law_table(map)
-    }
-}
-
-struct AttentionVisitor;
-
-impl<'de> Visitor<'de> for AttentionVisitor {
     type Value = Attention;
     fn expecting(&self, out: &mut fmt::Formatter) -> fmt::Result {
-        out.write_str("a rate such as `\"1 item per week\"`, a number a day, or a law")
+        match self.allows_rate {
+            true => out.write_str("a rate such as `\"1 item per week\"`, a number a day, or a law"),
+            false => out.write_str("a number, or a distribution such as `{ normal = { mean = 0.4, sd = 0.1 } }`"),
+        }
     }
     fn visit_i64<E: Error>(self, found: i64) -> Result<Attention, E> {
         self.visit_f64(found as f64)
     }
     fn visit_f64<E: Error>(self, found: f64) -> Result<Attention, E> {
-        if found < 0.0 { Err(Rate::refused(&found)) } else { fixed_law(found).map(Attention::Law) }
+        match Number::new(found) {
+            _ if self.allows_rate && found < 0.0 => Err(Rate::refused(&found)),
+            Some(number) => Ok(Attention::Law(Law(Distribution::Fixed(number.0)))),
+            None => Err(outside(found, "a number or a law")),
+        }
     }
     fn visit_str<E: Error>(self, text: &str) -> Result<Attention, E> {
+        if !self.allows_rate {
+            return Err(E::invalid_type(Unexpected::Str(text), &self));
+        }
         Rate::parse(text).map(Attention::Rate).ok_or_else(|| Rate::refused(&format_args!("`{text}`")))
     }
-    fn visit_map<A: MapAccess<'de>>(self, map: A) -> Result<Attention, A::Error> {
-        read_law_table(map).map(Attention::Law)
+    fn visit_map<A: MapAccess<'de>>(self, mut map: A) -> Result<Attention, A::Error> {
+        let table = LawTable::deserialize(MapAccessDeserializer::new(&mut map))?;
+        if map.next_key::<IgnoredAny>()?.is_some() {
+            return Err(A::Error::custom("expected one law, found more than one"));
+        }
+        table.into_law().map(Attention::Law)
     }
 }
 
 impl<'de> Deserialize<'de> for Law {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        deserializer.deserialize_any(LawVisitor)
+        deserializer.deserialize_any(LawVisitor { allows_rate: false }).map(|value| Law(value.per_day()))
     }
 }
 
@@ -171,16 +159,7 @@ impl Serialize for Law {
 
 impl<'de> Deserialize<'de> for Attention {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        deserializer.deserialize_any(AttentionVisitor)
-    }
-}
-
-impl Serialize for Attention {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        match self {
-            Attention::Rate(rate) => rate.serialize(serializer),
-            Attention::Law(law) => law.serialize(serializer),
-        }
+        deserializer.deserialize_any(LawVisitor { allows_rate: true })
     }
 }
 

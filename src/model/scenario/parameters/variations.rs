@@ -201,8 +201,7 @@ impl KnobCollector {
 }
 
 fn schema_keyword<'v>(shape: &'v Value, key: &str) -> &'v str {
-    let listed = |value: &'v Value| value.as_array().and_then(|words| words.first()).and_then(Value::as_str);
-    shape.get(key).and_then(|value| value.as_str().or_else(|| listed(value))).unwrap_or_default()
+    shape[key].as_str().or(shape[key][0].as_str()).unwrap_or_default()
 }
 
 /// The words that may stand in one way of writing.
@@ -219,8 +218,7 @@ fn all_enum_values(all: &[Way]) -> Vec<&'static str> {
 fn string_variations(all: &[Way], text: &str) -> Vec<String> {
     let words = all_enum_values(all);
     if let Some(here) = words.iter().position(|word| *word == text) {
-        let next = (1..words.len()).map(|step| toml_string(words[(here + step) % words.len()]));
-        return next.collect();
+        return (1..words.len()).map(|step| toml_string(words[(here + step) % words.len()])).collect();
     }
     if !all.iter().any(|way| way.shape.get("pattern").is_some()) {
         return Vec::new();

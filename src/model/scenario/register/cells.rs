@@ -74,9 +74,8 @@ impl Grid {
             let mut end = at.saturating_sub(1).max(start);
             if result == ReadFieldResult::InputEmpty {
                 if text[start..].starts_with('"') && text[start..].matches('"').count() % 2 == 1 {
-                    return Err(Unreadable::OpenQuote(
-                        start..start + text[start..].find(ends_line_or(separator)).unwrap_or(read),
-                    ));
+                    let length = text[start..].find([char::from(separator), '\n']).unwrap_or(read);
+                    return Err(Unreadable::OpenQuote(start..start + length));
                 }
                 (result, end) = (parser.read_field(&[], &mut buffer).0, at);
             }
@@ -129,10 +128,6 @@ impl Grid {
     pub fn filled(&self, row: &Row) -> usize {
         (0..row.width()).rfind(|column| !self.text(row, *column).is_empty()).map_or(0, |last| last + 1)
     }
-}
-
-fn ends_line_or(separator: u8) -> [char; 2] {
-    [char::from(separator), '\n']
 }
 
 fn usize_range(range: &Range<u32>) -> Range<usize> {

@@ -52,10 +52,8 @@ impl PointTable {
         let rows: Vec<Vec<Spanned>> = (0..n_rows).map(&mut row).collect();
         let mut problems = register.problems();
         if rows.is_empty() || paths.is_empty() && problems.is_empty() {
-            let problem = Problem::of_file(&shown, "expected at least one row of values, found none");
-            problems.push(
-                problem.hint("write the paths in the first row, such as `people.core.count`, and one setting in each other row"),
-            );
+            let hint = "write the paths in the first row, such as `people.core.count`, and one setting in each other row";
+            problems.push(Problem::of_file(&shown, "expected at least one row of values, found none").hint(hint));
         }
         let (errors, warnings): (Vec<Problem>, Vec<Problem>) =
             problems.into_iter().partition(|problem| problem.severity == Severity::Error);
@@ -102,11 +100,9 @@ impl Register {
                 ),
                 None => {
                     let keys: Vec<&str> = top_level_keys().collect();
-                    let near = error_messages::nearest(heading.split('.').next().unwrap_or_default(), &keys)
-                        .map(|key| format!("did you mean `{key}`?"));
-                    let hint = near.unwrap_or_else(|| {
-                        "remove the column, or name it by a whole path such as `people.core.count`".to_owned()
-                    });
+                    let near = error_messages::nearest(heading.split('.').next().unwrap_or_default(), &keys);
+                    let otherwise = "remove the column, or name it by a whole path such as `people.core.count`";
+                    let hint = near.map_or_else(|| otherwise.to_owned(), |key| format!("did you mean `{key}`?"));
                     (Severity::Error, format!("expected the path of a scenario key, found the column `{heading}`"), hint)
                 }
             };
@@ -123,31 +119,21 @@ impl Register {
             self.report(Some("doubt"), Severity::Warning, self.place(row, column), message, &hint);
         }
         let percent = cell.strip_suffix('%').and_then(parse_decimal);
-        let is_toml = || cell.parse::<toml::Value>().is_ok();
         let value = match Figure::read(&cell) {
             _ if cell.is_empty() => {
                 let message = format!("expected a value of `{}`, found none", self.heading(column));
-                self.report(
-                    Some("empty"),
-                    Severity::Error,
-                    self.place(row, column),
-                    message,
-                    "fill in the cell, or remove the row",
-                );
+                let hint = "fill in the cell, or remove the row";
+                self.report(Some("empty"), Severity::Error, self.place(row, column), message, hint);
                 String::new()
             }
+            Some(_) if is_counted => toml_number(&self.number((row, column), "a number", "").unwrap_or_default()),
             // `5m` is five minutes or months as easily as five million.
-            Some(_) if is_counted || !cell.ends_with(['m', 'M']) => {
-                let number = if is_counted {
-                    self.number((row, column), "a number", "")
-                } else {
-                    self.plain(&cell).or(parse_decimal(&cell))
-                };
-                toml_number(&number.unwrap_or_default())
+            Some(_) if !cell.ends_with(['m', 'M']) => {
+                toml_number(&self.plain(&cell).or(parse_decimal(&cell)).unwrap_or_default())
             }
             _ if percent.is_some() => format!("\"{}%\"", percent.unwrap_or_default()),
             _ if truth.is_some() => truth.map_or("", |(truth, _)| truth).to_owned(),
-            _ if is_toml() => cell,
+            _ if cell.parse::<toml::Value>().is_ok() => cell,
             _ => toml::Value::String(cell).to_string(),
         };
         (value, self.place(row, column).span)

@@ -4,7 +4,7 @@ use super::Register;
 use super::currency::Currency;
 use super::number_formats::Figure;
 use crate::scenario::error_messages;
-use crate::scenario::problem::Severity;
+use crate::scenario::problem::{Problem, Severity};
 
 /// Other names of columns, as [`key`] writes them. For each column, an earlier line wins over a later one.
 const SYNONYMS: [(&str, &str); 8] = [
@@ -83,11 +83,8 @@ impl Register {
                 [one, other, ..] if word != "name" => {
                     let message =
                         format!("expected one column of {word}, found `{}` and `{}`", self.heading(one), self.heading(other));
-                    self.report_error(
-                        self.heading_place(other),
-                        message,
-                        &format!("choose one, as in `{}`", chosen.example.replace("Balance", self.heading(one))),
-                    );
+                    let hint = format!("choose one, as in `{}`", chosen.example.replace("Balance", self.heading(one)));
+                    self.report_error(self.heading_place(other), message, &hint);
                 }
                 [at, ..] => recognised.push((at, word)),
                 [] => {}
@@ -107,9 +104,7 @@ impl Register {
             };
             let choices: Vec<String> = recognised.iter().map(|(at, word)| format!("{} as `{word}`", heading(*at))).collect();
             let hint = format!("to choose other columns, write for example `{}`", chosen.example);
-            self.notes.push(
-                crate::scenario::Problem::of_file(&self.source.file, format!("reading {}", choices.join(", "))).hint(hint).note(),
-            );
+            self.notes.push(Problem::of_file(&self.source.file, format!("reading {}", choices.join(", "))).hint(hint).note());
             self.is_export = recognised.iter().any(|(_, word)| *word != "name");
         }
         recognised.into_iter().for_each(|(at, word)| self.columns[at] = word.to_owned());

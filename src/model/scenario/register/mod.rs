@@ -85,20 +85,14 @@ impl Register {
 
     /// Reads a file like [`Register::read`], with the columns that the user has chosen.
     pub fn read_with(path: &Path, shown: &str, known: &[&str], chosen: Chosen) -> Result<Register, Problems> {
-        Register::from_member_layout(
-            Layout::read(path, shown, &|cell| headers::score(cell, known, chosen), MAX_MEMBER_TABLE_SIZE)?,
-            known,
-            chosen,
-        )
+        let layout = Layout::read(path, shown, &|cell| headers::score(cell, known, chosen), MAX_MEMBER_TABLE_SIZE)?;
+        Register::from_member_layout(layout, known, chosen)
     }
 
     /// Reads a text with plain line feeds like [`Register::read`].
     pub fn parse(text: String, shown: &str, known: &[&str]) -> Result<Register, Problems> {
-        Register::from_member_layout(
-            Layout::parse(text, shown, &|cell| headers::score(cell, known, Chosen::NONE), MAX_MEMBER_TABLE_SIZE)?,
-            known,
-            Chosen::NONE,
-        )
+        let layout = Layout::parse(text, shown, &|cell| headers::score(cell, known, Chosen::NONE), MAX_MEMBER_TABLE_SIZE)?;
+        Register::from_member_layout(layout, known, Chosen::NONE)
     }
 
     fn of(layout: Layout) -> Register {
@@ -252,11 +246,8 @@ impl Register {
             FOOTNOTE_PREFIXES[if has_number { 3 } else { 0 }..].iter().any(|start| first.starts_with(start))
         };
         let n_footnotes = (0..self.n_rows()).rev().take_while(is_footnote).count();
-        self.leave_out(
-            &Vec::from_iter(self.n_rows() - n_footnotes..self.n_rows()),
-            "is a footnote",
-            "if it belongs to the table, move it up",
-        );
+        let footnotes = Vec::from_iter(self.n_rows() - n_footnotes..self.n_rows());
+        self.leave_out(&footnotes, "is a footnote", "if it belongs to the table, move it up");
         let (width, needed) = (self.columns.len(), read.last().filter(|_| !self.is_workbook).map_or(0, |last| last + 1));
         for row in 0..self.n_rows() {
             let (cells, filled) = (self.rows[row].width(), self.grid.filled(&self.rows[row]));

@@ -119,10 +119,8 @@ impl Register {
             let column = self.label_column(row, name);
             let (place, text) = (self.place(row, column), self.text(row, column));
             if bare[row] && (nameless[row] || (name.is_none() && !self.figures.is_empty())) {
-                let (message, hint) = (
-                    format!("expected {MEMBER}, found only `{text}`"),
-                    "remove the row if it is a note; otherwise name the member",
-                );
+                let message = format!("expected {MEMBER}, found only `{text}`");
+                let hint = "remove the row if it is a note; otherwise name the member";
                 self.report(Some(MEMBER), Severity::Error, place, message, hint);
             } else if bare[row] && few_bare {
                 let message = format!("`{text}` has a name and nothing else, and counts as a member");

@@ -46,10 +46,8 @@ impl<'c> Numeral<'c> {
         let after = [".--", ".-", ",-", ".–", ",–", ".", ","].iter().find_map(|end_mark| cell[end..].strip_prefix(end_mark));
         let after = trim(after.unwrap_or(&cell[end..]));
         let scaled = |(scale, power): (&str, i32)| {
-            let rest = after
-                .get(..scale.len())
-                .filter(|start| start.eq_ignore_ascii_case(scale))
-                .map(|_| trim(&after[scale.len()..]))?;
+            let (start, rest) = after.split_at_checked(scale.len())?;
+            let rest = start.eq_ignore_ascii_case(scale).then(|| trim(rest))?;
             Some((power, if rest.is_empty() { None } else { Some(Currency::parse(rest).filter(|_| ahead.is_none())?) }))
         };
         let (power, behind) = [("", 0)].into_iter().chain(SCALE_SUFFIXES).find_map(scaled)?;

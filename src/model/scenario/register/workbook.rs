@@ -1,7 +1,7 @@
 //! Turns the sheets of an `.xlsx`, `.xls` or `.ods` file into CSV text, in which a line is the row of the same number.
 
 use super::number_formats::Figure;
-use calamine::{Data, Reader, SheetType, SheetVisible, Sheets};
+use calamine::{Data, Reader, Sheet, SheetType, SheetVisible, Sheets};
 use std::io::Cursor;
 
 /// Bytes of all parts of a workbook, unpacked.
@@ -27,11 +27,8 @@ pub fn sheets(bytes: &[u8]) -> Result<Vec<(String, String)>, &'static str> {
         }
     }
     let mut workbook = calamine::open_workbook_auto_from_rs(Cursor::new(bytes)).map_err(|_| DAMAGED_FILE_MESSAGE)?;
-    let shown = workbook
-        .sheets_metadata()
-        .iter()
-        .filter(|sheet| (sheet.typ, sheet.visible) == (SheetType::WorkSheet, SheetVisible::Visible));
-    let names: Vec<String> = shown.map(|sheet| sheet.name.clone()).collect();
+    let is_shown = |sheet: &&Sheet| (sheet.typ, sheet.visible) == (SheetType::WorkSheet, SheetVisible::Visible);
+    let names: Vec<String> = workbook.sheets_metadata().iter().filter(is_shown).map(|sheet| sheet.name.clone()).collect();
     let (mut sheets, mut room) = (Vec::new(), MAX_TEXT);
     for name in names {
         let mut csv = CsvBuilder { text: String::new(), next: (0, 0), room };

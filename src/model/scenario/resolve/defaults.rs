@@ -32,20 +32,17 @@ fn reference_cost(file: &ScenarioFile) -> f64 {
 }
 
 fn fill_stages(file: &mut ScenarioFile) {
-    let meeting: Vec<String> = {
-        let bodies = file.bodies.0.iter().filter(|(_, body)| body.meets.is_some()).map(|(name, _)| name.clone());
-        let cells = file.cells.0.iter().filter(|(_, cell)| cell.meets.is_some()).map(|(name, _)| name.clone());
-        let all_cells = !file.cells.0.is_empty() && file.cells.0.iter().all(|(_, cell)| cell.meets.is_some());
-        bodies.chain(cells).chain(all_cells.then(|| "own_cell".to_owned())).collect()
-    };
+    let bodies = file.bodies.0.iter().filter(|(_, body)| body.meets.is_some()).map(|(name, _)| name.clone());
+    let cells = file.cells.0.iter().filter(|(_, cell)| cell.meets.is_some()).map(|(name, _)| name.clone());
+    let all_cells = !file.cells.0.is_empty() && file.cells.0.iter().all(|(_, cell)| cell.meets.is_some());
+    let meeting: Vec<String> = bodies.chain(cells).chain(all_cells.then(|| "own_cell".to_owned())).collect();
     let meets = |body: &str| meeting.iter().any(|name| name == body);
-    let judging = file.judging;
     for stage in file.decisions.0.iter_mut().flat_map(|(_, kind)| &mut kind.route) {
         if stage.at.is_none() && stage.is_talked_over() && stage.decider().is_some_and(meets) {
             stage.at = Some(AtFile::Meeting);
         }
         if stage.judging.is_none() && stage.judge().is_some_and(|judge| !meets(judge)) {
-            stage.judging = Some(judging);
+            stage.judging = Some(file.judging);
         }
     }
 }

@@ -42,9 +42,8 @@ impl Clockwork {
             let place = if written { path } else { "tick" };
             if !fits(length) {
                 let message = format!("expected a whole number of ticks of {}, found {length}{aside}", self.tick);
-                return document
-                    .at(place, message)
-                    .hint(format!("`tick = \"{}\"` fits every length of time in this file", Length(common)));
+                let hint = format!("`tick = \"{}\"` fits every length of time in this file", Length(common));
+                return document.at(place, message).hint(hint);
             }
             let message = format!("expected at most {} ticks, found {length} in ticks of {}{aside}", u32::MAX / 2, self.tick);
             document.at(place, message).hint("make the tick longer")

@@ -32,13 +32,8 @@ impl Symbols {
     /// The names that the document gives.
     pub fn of(document: &Document) -> Symbols {
         let cells = document.names("cells");
-        let with_cells = |section: &str| [document.names(section), cells.clone()].concat();
-        Symbols {
-            groups: with_cells("people"),
-            bodies: with_cells("bodies"),
-            kinds: document.names("decisions"),
-            cells: cells.clone(),
-        }
+        let [groups, bodies] = ["people", "bodies"].map(|section| [document.names(section), cells.clone()].concat());
+        Symbols { groups, bodies, cells, kinds: document.names("decisions") }
     }
 }
 
@@ -105,12 +100,10 @@ impl Resolver<'_, '_> {
                 } else if word.is_empty() {
                     let message = format!("expected a name with a letter or digit for use in column names, found `{name}`");
                     self.error_with(&path, message, "use the letters a to z, digits and `_`");
-                } else if let Some(id) = clash(before, &name) {
+                } else if let Some(id) = clash(before, &name).filter(|_| !before.contains(&name)) {
                     // A cell and a group of one name are refused below, in words of their own.
-                    if !before.contains(&name) {
-                        let message = format!("the name `{name}` would give the column `{id}` two meanings");
-                        self.error_with(&path, message, "column names are built from names in lower case: choose another name");
-                    }
+                    let message = format!("the name `{name}` would give the column `{id}` two meanings");
+                    self.error_with(&path, message, "column names are built from names in lower case: choose another name");
                 }
                 before.push(name);
             }

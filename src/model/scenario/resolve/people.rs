@@ -90,22 +90,16 @@ impl Resolver<'_, '_> {
                     if idx < self.file.people.0.len() { format!("people.{name}") } else { format!("cells.{name}.people") };
                 let message =
                     format!("this key has no effect: `{name}` neither meets nor decides in a stage with a `period` or `window`");
-                self.warn(
-                    &format!("{table}.turnout"),
-                    message,
-                    "in other stages, even with `lapses_after`, `attention` sets how soon members respond",
-                );
+                let hint = "in other stages, even with `lapses_after`, `attention` sets how soon members respond";
+                self.warn(&format!("{table}.turnout"), message, hint);
             }
         }
         let has_turnout = |id: &GroupId| groups.get(id.idx()).is_some_and(|group| group.turnout.is_some());
         for body in bodies.iter().filter(|body| !body.groups.is_empty() && body.groups.iter().all(has_turnout)) {
             let path = format!("{}.{}.meets.attendance", if body.kind == BodyKind::Cell { "cells" } else { "bodies" }, body.name);
             if self.document.is_edited(&path) {
-                self.warn(
-                    &path,
-                    "this key has no effect: every member has a `turnout`",
-                    "change the `turnout` of their groups instead",
-                );
+                let hint = "change the `turnout` of their groups instead";
+                self.warn(&path, "this key has no effect: every member has a `turnout`", hint);
             }
         }
     }
@@ -263,8 +257,7 @@ impl Resolver<'_, '_> {
         let message =
             format!("`{}` is listed as a member of both `{}` and `{}`, at {place}{more}", again.2.name, again.0, first.0);
         let hint = "each row votes separately: remove one row if they are the same person, or use different names";
-        let problem = self.in_row(again, "name", message).hint(hint).warning();
-        self.problems.push(problem);
+        self.problems.push(self.in_row(again, "name", message).hint(hint).warning());
     }
 
     /// An error in a row.
@@ -276,8 +269,7 @@ impl Resolver<'_, '_> {
     }
 
     /// A problem where a row is written: in the table, or in the list.
-    pub(super) fn in_row(&self, row: (&str, usize, &MemberFile), key: &str, message: impl Into<String>) -> Problem {
-        let (group, at, row) = row;
+    pub(super) fn in_row(&self, (group, at, row): (&str, usize, &MemberFile), key: &str, message: impl Into<String>) -> Problem {
         match &row.place {
             Some(place) => place.problem(message),
             None => self.document.at(&format!("people.{group}.members.{at}.{key}"), message),

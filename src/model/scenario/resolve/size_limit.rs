@@ -61,12 +61,8 @@ fn costliest_key(demand: &Demand, scenario: &Scenario) -> CostlyKey {
     // Everybody has something to keep for every open proposal: the larger of the two numbers is to blame.
     if people >= proposals && demand.parties as f64 >= demand.open() {
         let memory = people * f64::from(group.count) / demand.parties as f64;
-        return CostlyKey {
-            path: group_count_path(scenario, group, place),
-            number: f64::from(group.count),
-            what: format!("members in `{}`", group.name),
-            memory,
-        };
+        let (path, what) = (group_count_path(scenario, group, place), format!("members in `{}`", group.name));
+        return CostlyKey { path, number: f64::from(group.count), what, memory };
     }
     let stream = busiest_stream(demand);
     let memory = (people + proposals) * stream.ideas / demand.proposals();

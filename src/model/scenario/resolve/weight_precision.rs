@@ -87,13 +87,11 @@ impl Resolver<'_, '_> {
         let places = groups().filter_map(|group| group.decimals).max().unwrap_or(0).clamp(DEFAULT_DECIMALS, MOST_PLACES);
         let rows =
             || groups().flat_map(|group| group.members.iter().filter_map(|row| Some((row.tokens.as_ref()?, group.decimals))));
-        let listed: BigUint = rows().map(|(held, decimals)| holding_with_decimals(held, decimals, places)).sum();
+        let in_places = |(held, decimals)| holding_with_decimals(held, decimals, places);
+        let listed: BigUint = rows().map(in_places).sum();
         let drawn = max_drawn_total(file, |row| row.tokens.is_some(), |traits| traits.tokens);
         let whole = listed + BigUint::from((drawn * Weight::ONE.0 as f64) as u128) * ten_to(places - DEFAULT_DECIMALS);
-        let exact: Vec<BigUint> = rows()
-            .filter(|(_, decimals)| decimals.is_some())
-            .map(|(held, decimals)| holding_with_decimals(held, decimals, places))
-            .collect();
+        let exact: Vec<BigUint> = rows().filter(|(_, decimals)| decimals.is_some()).map(in_places).collect();
         let (finer, most) = (ten_to(places - DEFAULT_DECIMALS), BigUint::from(MAX_TOTAL));
         if whole <= &most * &finer && exact.iter().all(|held| (held % &finer) == BigUint::ZERO) {
             return Grain { per_hundredth, ..Grain::default() };
@@ -140,8 +138,7 @@ impl Resolver<'_, '_> {
         if let Some((row, held, _)) = rows(false).find(|(_, held, _)| held.in_parts(0) >= ten_to(TOO_MANY)) {
             let message = format!("`{held}` is larger than the supply of any token");
             let hint = "if it is given in the smallest unit, add `decimals = 18` to the group; otherwise add `decimals = 0`";
-            let problem = self.in_row(row, "tokens", message).hint(hint).warning();
-            self.problems.push(problem);
+            self.problems.push(self.in_row(row, "tokens", message).hint(hint).warning());
         }
     }
 

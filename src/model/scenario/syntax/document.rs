@@ -175,9 +175,7 @@ fn contains_span(outer: &Range<usize>, span: &Range<usize>) -> bool {
 fn value_contains_span(node: &Node, span: &Range<usize>) -> bool {
     contains_span(&node.span(), span)
         || match node.get_ref() {
-            DeValue::Table(table) => {
-                table.iter().any(|(key, value)| contains_span(&key.span(), span) || value_contains_span(value, span))
-            }
+            DeValue::Table(table) => entry_around(table, span).is_some(),
             DeValue::Array(array) => array.iter().any(|value| value_contains_span(value, span)),
             _ => false,
         }

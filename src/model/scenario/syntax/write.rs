@@ -3,7 +3,7 @@
 use crate::scenario::file::{MemberFile, ScenarioFile};
 use crate::scenario::set::SETTINGS;
 use serde::Serialize;
-use toml_edit::{Array, ArrayOfTables, DocumentMut, InlineTable, Item, Table, Value};
+use toml_edit::{Array, ArrayOfTables, DocumentMut, Item, Table, Value};
 
 /// The whole scenario with every default written out.
 pub fn write(mut file: ScenarioFile) -> String {
@@ -77,13 +77,7 @@ fn route_as_tables(route: Array) -> Item {
 }
 
 fn into_table(item: Item) -> Table {
-    let table: InlineTable = match item {
-        Item::Value(Value::InlineTable(table)) => table,
-        other => return other.into_table().unwrap_or_default(),
-    };
-    let mut table = table.into_table();
-    table.set_implicit(false);
-    table
+    item.into_table().unwrap_or_default()
 }
 
 #[cfg(test)]
