@@ -98,14 +98,8 @@ fn round_cut(cut: f64, numbers: &[f64], shown: f64) -> f64 {
     if on_value || !below.is_finite() || !above.is_finite() {
         return cut;
     }
-    for digits in 1..=15 {
-        let text = format!("{:.*e}", digits - 1, cut * shown);
-        let candidate = text.parse::<f64>().map_or(cut, |number| number / shown);
-        if candidate > below && candidate < above {
-            return candidate;
-        }
-    }
-    cut
+    let rounded = |places: usize| format!("{:.places$e}", cut * shown).parse::<f64>().map_or(cut, |number| number / shown);
+    (0..15).map(rounded).find(|candidate| *candidate > below && *candidate < above).unwrap_or(cut)
 }
 
 #[cfg(test)]

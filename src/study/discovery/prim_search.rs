@@ -151,10 +151,8 @@ fn finalise_box(cases: &Cases, open: &[bool], (steps, p): (&[Step], f64), back: 
     let kept = loop {
         let found = restrictions(cases, open, &bounds, search.seed);
         let worst = found.iter().filter(|limit| limit.p > search.level).max_by(|a, b| a.p.total_cmp(&b.p)).copied();
-        match worst {
-            Some(worst) => bounds = bounds.with(worst.input, super::Limit::Free),
-            None => break found,
-        }
+        let Some(worst) = worst else { break found };
+        bounds = bounds.with(worst.input, super::Limit::Free);
     };
     if kept.is_empty() {
         return None;

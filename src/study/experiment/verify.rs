@@ -205,13 +205,9 @@ impl<'o> Again<'o> {
 
     fn difference(&self, row: &RowCheck, column: usize, expected: &str) -> Difference {
         let written = cells(&row.text);
-        Difference {
-            run_id: written.first().cloned().unwrap_or_default(),
-            line: row.line,
-            column: self.names.get(column).cloned().unwrap_or_else(|| format!("column {}", column + 1)),
-            found: written.get(column).cloned().unwrap_or_default(),
-            expected: expected.to_owned(),
-        }
+        let cell = |at: usize| written.get(at).cloned().unwrap_or_default();
+        let name = self.names.get(column).cloned().unwrap_or_else(|| format!("column {}", column + 1));
+        Difference { run_id: cell(0), line: row.line, column: name, found: cell(column), expected: expected.to_owned() }
     }
 }
 

@@ -177,11 +177,8 @@ struct PageTemplate<'a> {
 
 /// Makes control characters visible and the spaces within numbers non-breaking. The template escapes the result.
 fn typeset(text: &str) -> String {
-    folkmoot_base::format::words(&visible_lines(text))
-        .iter()
-        .map(|word| word.replace(' ', "\u{a0}"))
-        .collect::<Vec<_>>()
-        .join(" ")
+    let text = visible_lines(text);
+    folkmoot_base::format::words(&text).iter().map(|word| word.replace(' ', "\u{a0}")).collect::<Vec<_>>().join(" ")
 }
 
 /// Groups adjacent answers that have the same best rule set.

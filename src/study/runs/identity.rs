@@ -56,13 +56,9 @@ fn strip_replicates_line(resolved: &str) -> Option<String> {
 
 /// The same of any text. What is not TOML is hashed as it is: identity asks for sameness, not for meaning.
 fn strip_replicates_key(resolved: &str) -> String {
-    match resolved.parse::<toml_edit::DocumentMut>() {
-        Ok(mut document) => {
-            document.remove("replicates");
-            document.to_string()
-        }
-        Err(_) => resolved.to_owned(),
-    }
+    let Ok(mut document) = resolved.parse::<toml_edit::DocumentMut>() else { return resolved.to_owned() };
+    document.remove("replicates");
+    document.to_string()
 }
 
 /// Identity of one run: 16 hexadecimal digits of point, replicate and model version.

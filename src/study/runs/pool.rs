@@ -65,11 +65,7 @@ impl<'a> Pool<'a> {
     }
 
     /// Works off so many jobs and gives their answers in order; `None` if that was stopped, or a job was given up.
-    pub fn answers<T, W>(&self, jobs: u64, worker: impl Fn() -> W + Sync) -> Option<Vec<T>>
-    where
-        T: Send,
-        W: FnMut(u64) -> Option<T>,
-    {
+    pub fn answers<T: Send, W: FnMut(u64) -> Option<T>>(&self, jobs: u64, worker: impl Fn() -> W + Sync) -> Option<Vec<T>> {
         let mut answers = Vec::new();
         let Ok(taken) = in_order(0..jobs, self, worker, |answer| {
             answers.push(answer);
@@ -91,16 +87,12 @@ impl<'a> Pool<'a> {
 ///
 /// # Errors
 /// The first error of `take`. No job is started after it.
-pub fn in_order<T, W, E>(
+pub fn in_order<T: Send, W: FnMut(u64) -> Option<T>, E>(
     jobs: Range<u64>,
     pool: &Pool,
     worker: impl Fn() -> W + Sync,
     take: impl FnMut(T) -> Result<(), E>,
-) -> Result<u64, E>
-where
-    T: Send,
-    W: FnMut(u64) -> Option<T>,
-{
+) -> Result<u64, E> {
     in_order_within(MAX_JOBS_AHEAD, jobs, pool, worker, take)
 }
 
@@ -108,17 +100,13 @@ where
 ///
 /// # Errors
 /// As [`in_order`].
-pub fn in_order_within<T, W, E>(
+pub fn in_order_within<T: Send, W: FnMut(u64) -> Option<T>, E>(
     ahead: u64,
     jobs: Range<u64>,
     pool: &Pool,
     worker: impl Fn() -> W + Sync,
     take: impl FnMut(T) -> Result<(), E>,
-) -> Result<u64, E>
-where
-    T: Send,
-    W: FnMut(u64) -> Option<T>,
-{
+) -> Result<u64, E> {
     let threads = &pool.threads;
     let desk = Dispatcher::new(jobs, threads.current_num_threads(), ahead);
     threads.in_place_scope(|scope| {
@@ -238,15 +226,11 @@ impl<T> Drop for WorkerExitGuard<'_, T> {
 /// The position that is started as the `claimed`-th. Shuffling stays within blocks, so that the next one due is always among
 /// those that may be started.
 fn job_position(claimed: u64, len: u64, order: Order) -> u64 {
-    match order {
-        Order::Plan => claimed,
-        Order::Shuffled(seed) => {
-            let start = claimed - claimed % MAX_JOBS_AHEAD;
-            let mut block: Vec<u64> = (start..len.min(start + MAX_JOBS_AHEAD)).collect();
-            block.sort_by_key(|&position| Key(seed).nth(position).0);
-            block[(claimed - start) as usize]
-        }
-    }
+    let Order::Shuffled(seed) = order else { return claimed };
+    let start = claimed - claimed % MAX_JOBS_AHEAD;
+    let mut block: Vec<u64> = (start..len.min(start + MAX_JOBS_AHEAD)).collect();
+    block.sort_by_key(|&position| Key(seed).nth(position).0);
+    block[(claimed - start) as usize]
 }
 
 #[cfg(test)]

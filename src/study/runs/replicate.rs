@@ -214,13 +214,9 @@ impl<'s> Worker<'s> {
             return Some((Status::TooLarge, problem.message.clone()));
         }
         let clock = self.limit.map(|limit| (Stopwatch::start(), limit));
-        let mut scratch = match self.scratch.take() {
-            Some(mut scratch) => {
-                scratch.reset(run.replicate);
-                scratch
-            }
-            None => Scratch::new(self.scenario, run.replicate),
-        };
+        let mut kept = self.scratch.take();
+        kept.iter_mut().for_each(|scratch| scratch.reset(run.replicate));
+        let mut scratch = kept.unwrap_or_else(|| Scratch::new(self.scenario, run.replicate));
         let every = self.scenario.report_every.0.max(1);
         let mut series = run.series.iter_mut();
         let mut ticks = 0;

@@ -65,10 +65,8 @@ impl Evaluator<'_> {
     /// Returns one sample per scenario, in order, and calls `done` after each scenario.
     pub fn run(&self, scenarios: Vec<&Scenario>, replicates: Range<u64>, done: impl FnMut()) -> Result<Vec<Sample>, Halt> {
         let ensemble = Ensemble { scenarios, replicates, metrics: self.metrics, threads: self.threads };
-        let sample = |runs: Vec<Run>| Sample {
-            metrics: self.metrics.to_vec(),
-            runs: runs.into_iter().map(|run| (run.status, run.metrics)).collect(),
-        };
+        let row = |run: Run| (run.status, run.metrics);
+        let sample = |runs: Vec<Run>| Sample { metrics: self.metrics.to_vec(), runs: runs.into_iter().map(row).collect() };
         Ok(ensemble.rows(self.stop, done)?.ok_or(Halt::Interruption)?.into_iter().map(sample).collect())
     }
 }

@@ -59,10 +59,8 @@ pub fn questions(scenarios: &[Scenario], numbers: &[Vec<Parameter>], deciding: &
     // What is left is asked by its name, all numbers that are called so together.
     let names: BTreeSet<String> = left.iter().flatten().map(|parameter| name(&parameter.path)).collect();
     for name in names {
-        let own: Vec<Vec<&Parameter>> = left
-            .iter()
-            .map(|left| left.iter().copied().filter(|parameter| self::name(&parameter.path) == name).collect())
-            .collect();
+        let has_name = |parameter: &&Parameter| self::name(&parameter.path) == name;
+        let own: Vec<Vec<&Parameter>> = left.iter().map(|left| left.iter().copied().filter(has_name).collect()).collect();
         let name = format!("\u{201c}{}\u{201d}", name.replace('_', " "));
         let words = [format!("How high is {name}?"), format!("{name} is {{}}")];
         all.extend(question(words, scenarios, &own, ["half as high", "twice as high"]));
@@ -130,11 +128,9 @@ fn question(
             None => words.to_owned(),
         };
         let is_moved = moved.iter().any(Option::is_some);
-        let other = |(moved, baseline): (Option<(Vec<String>, Scenario)>, &Scenario)| {
-            moved.map_or_else(|| baseline.clone(), |(_, other)| other)
-        };
-        let scenarios = moved.into_iter().zip(scenarios).map(other).collect();
-        is_moved.then_some(Alternative { words, scenarios })
+        let scenarios =
+            moved.into_iter().zip(scenarios).map(|(moved, own)| moved.map_or_else(|| own.clone(), |(_, other)| other));
+        is_moved.then_some(Alternative { words, scenarios: scenarios.collect() })
     };
     let [below, above] =
         [(Direction::Half, words[0]), (Direction::Double, words[1])].map(|side| step(side).into_iter().collect::<Vec<_>>());
@@ -156,11 +152,9 @@ fn understanding_questions(scenarios: &[Scenario], numbers: &[Vec<Parameter>], d
         let is_theirs = |parameter: &&Parameter| paths.iter().any(|pattern| matches_pattern(pattern, &parameter.path));
         let own: Vec<Vec<&Parameter>> = numbers.iter().map(|of| of.iter().filter(is_theirs).collect()).collect();
         let [does, s] = if is_plural(&people) { ["do", ""] } else { ["does", "s"] };
-        let words = [
-            format!("How much of a request {does} the {people} understand?"),
-            format!("the {people}{part} understand{s} {{}} of a request"),
-        ];
-        let question = question(words, scenarios, &own, SHARE)?;
+        let ask = format!("How much of a request {does} the {people} understand?");
+        let when = format!("the {people}{part} understand{s} {{}} of a request");
+        let question = question([ask, when], scenarios, &own, SHARE)?;
         Some(Assumption { asker: Asker::Member, ..question })
     };
     groups.into_iter().filter_map(asked).collect()

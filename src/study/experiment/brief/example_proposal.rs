@@ -99,16 +99,9 @@ pub fn find(request: &BriefRequest, stop: &AtomicBool) -> Result<Option<Attempt>
             // Earlier thefts leave less to ask for: the same request asks for about the same everywhere.
             let is_same = all.iter().all(|other| other.cost.0.abs_diff(seen.cost.0) * 50 <= seen.cost.0);
             if is_by_rules && is_same && ends.iter().any(|end| end.paid != ends[0].paid) {
-                found.push(Attempt {
-                    replicate: replicate as u64,
-                    name: format!("{}-{}", sources[0], u64::from(*arrival) + 1),
-                    by: seen.by.clone(),
-                    cost: seen.cost,
-                    diverted: seen.diverted,
-                    often: 0.0,
-                    other_way: 0.0,
-                    ends,
-                });
+                let name = format!("{}-{}", sources[0], u64::from(*arrival) + 1);
+                let (by, cost, diverted) = (seen.by.clone(), seen.cost, seen.diverted);
+                found.push(Attempt { replicate: replicate as u64, name, by, cost, diverted, often: 0.0, other_way: 0.0, ends });
             }
         }
     }

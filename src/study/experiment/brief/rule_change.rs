@@ -72,20 +72,18 @@ fn candidate_changes<'a>(
     supposed: &'a Scenario,
     numbers: &'a [Parameter],
 ) -> impl Iterator<Item = ([String; 2], [Scenario; 2])> + 'a {
-    let of_rules = numbers.iter().filter(|parameter| {
-        (parameter.path.starts_with("decisions.") || parameter.path.starts_with("bodies."))
-            && !parameter.path.ends_with(".meets.attendance")
+    let of_rules = numbers.iter().filter(|Parameter { path, .. }| {
+        (path.starts_with("decisions.") || path.starts_with("bodies.")) && !path.ends_with(".meets.attendance")
     });
     let (before, baseline) = (rules(as_assumed), Variant::new(as_assumed, &[]));
-    of_rules.flat_map(|parameter| [Direction::Half, Direction::Double].map(|side| (parameter, side))).filter_map(
-        move |(parameter, side)| {
-            let [one, other] =
-                [as_assumed, supposed].map(|scenario| moved_together(scenario, &[parameter], side).map(|(_, other)| other));
-            let (one, other, baseline) = (one?, other?, baseline.as_ref()?);
-            let after = rules(&one);
-            let is_sound = before.len() == after.len() && Variant::new(&one, &[])?.is_advisable(baseline);
-            let (old, new) = before.iter().zip(after).find(|(old, new)| *old != new)?;
-            is_sound.then(|| ([old.clone(), new], [one, other]))
-        },
-    )
+    let steps = of_rules.flat_map(|parameter| [Direction::Half, Direction::Double].map(|side| (parameter, side)));
+    steps.filter_map(move |(parameter, side)| {
+        let [one, other] =
+            [as_assumed, supposed].map(|scenario| moved_together(scenario, &[parameter], side).map(|(_, other)| other));
+        let (one, other, baseline) = (one?, other?, baseline.as_ref()?);
+        let after = rules(&one);
+        let is_sound = before.len() == after.len() && Variant::new(&one, &[])?.is_advisable(baseline);
+        let (old, new) = before.iter().zip(after).find(|(old, new)| *old != new)?;
+        is_sound.then(|| ([old.clone(), new], [one, other]))
+    })
 }

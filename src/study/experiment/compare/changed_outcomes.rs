@@ -75,9 +75,7 @@ impl Changes {
 
     /// Adds those of later runs.
     pub fn add(&mut self, later: Changes) {
-        for (mine, theirs) in self.submitted.iter_mut().zip(later.submitted) {
-            *mine += theirs;
-        }
+        self.submitted = [0, 1].map(|side| self.submitted[side] + later.submitted[side]);
         self.matched += later.matched;
         self.changed += later.changed;
         later.kinds.into_iter().for_each(|change| self.add_kind(change));

@@ -63,11 +63,6 @@ impl Fates {
 
 fn new_fate(world: &World, p: ProposalId) -> Fate {
     let (table, at) = (world.proposals(), p.idx());
-    Fate {
-        source: table.source()[at],
-        arrival: table.arrival()[at],
-        harmful: table.worth()[at] < 0.0,
-        passages: Vec::new(),
-        outcome: None,
-    }
+    let harmful = table.worth()[at] < 0.0;
+    Fate { source: table.source()[at], arrival: table.arrival()[at], harmful, passages: Vec::new(), outcome: None }
 }

@@ -43,11 +43,9 @@ fn finished(folder: &Path) -> Result<Manifest, Error> {
         return refuse("no manifest.json written by Folkmoot", "`folkmoot sweep EXPERIMENT` makes one");
     };
     let Some(sweep) = &manifest.sweep else {
-        return refuse(
-            "runs of one scenario",
-            "`folkmoot sweep EXPERIMENT` varies a scenario; `folkmoot sensitivity SCENARIO` varies the parameters \
-                 left at their defaults",
-        );
+        let hint = "`folkmoot sweep EXPERIMENT` varies a scenario; `folkmoot sensitivity SCENARIO` varies the parameters \
+                    left at their defaults";
+        return refuse("runs of one scenario", hint);
     };
     if let Some(shard) = &sweep.shard {
         return refuse(&format!("shard {shard} of a sweep"), "`folkmoot merge` combines the shards");

@@ -36,11 +36,8 @@ pub fn extend(folder: &Folder, plan: &Plan, before: &Manifest) -> Result<(), Err
     }
     if let Some(rule) = stored_stopping_rule(folder).filter(|rule| !plan.replicates.keeps(rule)) {
         let hint = format!("`--replicates {}` keeps them all, as does a smaller `half_width` alone", rule.most());
-        return refuse(
-            "runs made under a different stopping rule",
-            "only runs that the new stopping rule would also make",
-            &hint,
-        );
+        let found = "runs made under a different stopping rule";
+        return refuse(found, "only runs that the new stopping rule would also make", &hint);
     }
     folder.remove_derived(before)?;
     Earlier::keep(folder.path())

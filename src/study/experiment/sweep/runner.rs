@@ -204,12 +204,8 @@ fn ensure_resumable(request: &SweepRequest, before: &Manifest, now: &Manifest) -
         None => return Err(before.cannot_resume(place)),
         Some(_) => {
             let found = format!("different results, from {}", before.describe_model());
-            return Err(refusal(
-                place,
-                found,
-                "a new folder, or a merge of these shards",
-                "`--out DIR` merges into a new folder",
-            ));
+            let hint = "`--out DIR` merges into a new folder";
+            return Err(refusal(place, found, "a new folder, or a merge of these shards", hint));
         }
     }
     let shard = |manifest: &Manifest| manifest.sweep.as_ref().and_then(|sweep| sweep.shard.clone());

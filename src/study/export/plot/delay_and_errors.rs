@@ -21,11 +21,8 @@ const PANEL_HEIGHTS: [f64; 3] = [180.0, 190.0, 90.0];
 
 /// The picture of a story.
 pub fn page<'s>(story: &'s Story) -> Page<'s> {
-    let dots = if story.runs.ok > error_rates::DOTS as u64 {
-        format!("the first {} runs", error_rates::DOTS)
-    } else {
-        "runs".to_owned()
-    };
+    let is_capped = story.runs.ok > error_rates::DOTS as u64;
+    let dots = if is_capped { format!("the first {} runs", error_rates::DOTS) } else { "runs".to_owned() };
     Page {
         finding: titles::errors(story),
         subject: "delays and both errors",
@@ -44,11 +41,8 @@ pub fn page<'s>(story: &'s Story) -> Page<'s> {
             let room = add_heading(canvas, rows[2], "How much is waiting?", "proposals open");
             let frame = Frame { left: room.left + Y_MARGIN, ..room };
             // No median: where few things wait it jumps between whole numbers.
-            legend::draw_right_aligned(
-                canvas,
-                (frame.right, frame.top - 25.0),
-                &[LegendSymbol::Mean, LegendSymbol::Half, LegendSymbol::Most].map(LegendEntry::new),
-            );
+            let entries = [LegendSymbol::Mean, LegendSymbol::Half, LegendSymbol::Most].map(LegendEntry::new);
+            legend::draw_right_aligned(canvas, (frame.right, frame.top - 25.0), &entries);
             ribbon::draw(canvas, frame, story.series(BACKLOG), None, "no reporting date");
         }),
     }

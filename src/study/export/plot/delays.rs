@@ -58,10 +58,7 @@ fn draw_histogram(canvas: &mut Canvas, frame: Frame, scale: &Scale, story: &Stor
     interval_rows::mean(canvas, summary, y, RED, at);
     let text = Notation::DAYS.words(summary);
     let right_half = at(mean) > (frame.left + frame.right) / 2.0;
-    let (x, side) = if right_half {
-        (at(low).min(at(mean) - 3.0) - 7.0, Anchor::Right)
-    } else {
-        (at(high).max(at(mean) + 3.0) + 7.0, Anchor::Left)
-    };
+    let (left, right) = (at(low).min(at(mean) - 3.0) - 7.0, at(high).max(at(mean) + 3.0) + 7.0);
+    let (x, side) = if right_half { (left, Anchor::Right) } else { (right, Anchor::Left) };
     canvas.text(&text, (x, y - SMALL * 0.55), side, VALUE);
 }

@@ -17,13 +17,8 @@ pub const DOTS: usize = 1000;
 
 /// Draws it into the frame.
 pub fn draw(canvas: &mut Canvas, frame: Frame, story: &Story) {
-    let pairs: Vec<(f64, f64)> = story
-        .kept
-        .of(HARM_PASSED_METRIC)
-        .iter()
-        .zip(story.kept.of(GOOD_BLOCKED_METRIC))
-        .filter_map(|(harm, good)| harm.zip(*good))
-        .collect();
+    let runs = story.kept.of(HARM_PASSED_METRIC).iter().zip(story.kept.of(GOOD_BLOCKED_METRIC));
+    let pairs: Vec<(f64, f64)> = runs.filter_map(|(harm, good)| harm.zip(*good)).collect();
     let (Some(harm), Some(good)) = (story.summary(HARM_PASSED_METRIC), story.summary(GOOD_BLOCKED_METRIC)) else {
         return panel::draw_placeholder(canvas, frame, "nothing harmful, or nothing good, was proposed in any run");
     };

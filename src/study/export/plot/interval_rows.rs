@@ -116,12 +116,7 @@ fn split_off_largest(spans: &[Span]) -> (Vec<&Span>, Vec<&Span>) {
 }
 
 fn omitted_rows_note(rest: &[&Span], across: &ValueAxis) -> String {
-    let least = rest.iter().filter_map(|span| span.summary).max_by(|a, b| a.mean.total_cmp(&b.mean));
-    match least {
-        Some(summary) => {
-            let bare = Summary { interval: None, ..summary };
-            format!("{} more, mean at most {}", rest.len(), across.measure.words(&bare))
-        }
-        None => format!("{} more without a value", rest.len()),
-    }
+    let largest = rest.iter().filter_map(|span| span.summary).max_by(|a, b| a.mean.total_cmp(&b.mean));
+    let Some(largest) = largest else { return format!("{} more without a value", rest.len()) };
+    format!("{} more, mean at most {}", rest.len(), across.measure.words(&Summary { interval: None, ..largest }))
 }

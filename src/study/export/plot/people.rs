@@ -77,15 +77,10 @@ fn least_satisfied(story: &Story) -> Vec<(String, String)> {
 }
 
 fn caption_notes(n_groups: usize) -> String {
-    let left_out = n_groups.saturating_sub(small_multiples::MAX_PANELS);
-    let shown = match left_out {
+    let most = small_multiples::MAX_PANELS;
+    let shown = match n_groups.saturating_sub(most) {
         0 => String::new(),
-        n => {
-            format!(
-                " Satisfaction is shown of the {} groups that end least satisfied; {n} are left out.",
-                small_multiples::MAX_PANELS
-            )
-        }
+        n => format!(" Satisfaction is shown of the {most} groups that end least satisfied; {n} are left out."),
     };
     format!("A group that all have left has no satisfaction in that run.{shown}")
 }

@@ -70,11 +70,8 @@ fn encode_png(tree: &Tree) -> Result<Vec<u8>, png::EncodingError> {
     for top in (0..height).step_by(STRIP_HEIGHT as usize) {
         let mut band = Pixmap::new(width, STRIP_HEIGHT.min(height - top)).expect("the header was written, so there are dots");
         band.fill(resvg::tiny_skia::Color::WHITE);
-        resvg::render(
-            tree,
-            Transform::from_scale(PIXELS_PER_POINT, PIXELS_PER_POINT).post_translate(0.0, -(top as f32)),
-            &mut band.as_mut(),
-        );
+        let transform = Transform::from_scale(PIXELS_PER_POINT, PIXELS_PER_POINT).post_translate(0.0, -(top as f32));
+        resvg::render(tree, transform, &mut band.as_mut());
         rows.write_all(without_alpha(band.data_mut()))?;
     }
     rows.finish()?;

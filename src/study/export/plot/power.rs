@@ -34,17 +34,11 @@ pub fn page<'s>(story: &'s Story) -> Page<'s> {
     } else {
         (stage, "Banzhaf index of that stage alone, by its votes and quota")
     };
-    let votes = match story.scenario.last_word() {
-        Some((source, stage)) => {
-            let kind = story.scenario.sources[source.idx()].kind;
-            let stage = &story.scenario.kinds[kind.idx()].route[stage.idx()];
-            format!(
-                "share of the votes in \u{2018}{}\u{2019}, the last word on the dearest requests",
-                story.scenario.called(&stage.name)
-            )
-        }
-        None => String::new(),
-    };
+    let votes = story.scenario.last_word().map_or_else(String::new, |(source, stage)| {
+        let kind = story.scenario.sources[source.idx()].kind;
+        let name = story.scenario.called(&story.scenario.kinds[kind.idx()].route[stage.idx()].name);
+        format!("share of the votes in \u{2018}{name}\u{2019}, the last word on the dearest requests")
+    });
     let panels = [
         (WEIGHT, "Who holds the votes?", votes.as_str(), "nobody votes there"),
         (index, "Who could turn an outcome?", note, "no index for the rule there, or too many unequal voters to count"),
@@ -100,12 +94,8 @@ fn draw_decisive_shares(canvas: &mut Canvas, room: Frame, story: &Story, looks: 
         inks: [look.map_or(GREY, |look| look.ink), PALE],
     };
     let spans: Vec<Span> = story.groups(DECISIVE).into_iter().zip(looks).map(span).collect();
-    let across = ValueAxis {
-        measure: Notation::PERCENT,
-        unit: " %",
-        what: "share of all decisions",
-        why: "nothing was decided, or only several proposals together",
-    };
+    let why = "nothing was decided, or only several proposals together";
+    let across = ValueAxis { measure: Notation::PERCENT, unit: " %", what: "share of all decisions", why };
     interval_rows::draw(canvas, room, &spans, &across);
 }
 

@@ -48,17 +48,13 @@ pub fn draw(picture: &Picture, charts: &[Flowchart]) -> Result<String, Error> {
     let all: Vec<Vec<StageBox>> = charts.iter().map(lay_out).collect();
     let signs = "Solid arrows: the way of what passes. Dashed: of what is blocked, because somebody stops it, or lapses, because \
                  nothing comes of it.";
-    general_page::draw(
-        picture,
-        signs,
-        all.iter().map(|tiles| tiles.last().map_or(0.0, |last| last.bottom + PAD)),
-        |canvas, rooms| {
-            for (tiles, room) in all.iter().zip(rooms) {
-                draw_boxes(canvas, tiles, room.top);
-                (0..2).for_each(|side| draw_side_arrows(canvas, tiles, room.top, side));
-            }
-        },
-    )
+    let heights = all.iter().map(|tiles| tiles.last().map_or(0.0, |last| last.bottom + PAD));
+    general_page::draw(picture, signs, heights, |canvas, rooms| {
+        for (tiles, room) in all.iter().zip(rooms) {
+            draw_boxes(canvas, tiles, room.top);
+            (0..2).for_each(|side| draw_side_arrows(canvas, tiles, room.top, side));
+        }
+    })
 }
 
 fn lay_out(chart: &Flowchart) -> Vec<StageBox<'_>> {
@@ -119,12 +115,9 @@ fn draw_side_arrows(canvas: &mut Canvas, tiles: &[StageBox], from: f64, side: us
     for (arrow, label, line) in arrows() {
         canvas.lines_at(label, at(PAD, line - height_of(label, WORD) + 1.0), anchor, WORD);
         if matches!(arrow.to, Destination::End(_)) {
-            canvas.dashed(&[at(0.0, *line), at(LABEL_WIDTHS[side] + PAD, *line)], ARROW_WIDTH, look);
-            canvas.line(
-                &[at(LABEL_WIDTHS[side] + PAD, line - 4.0), at(LABEL_WIDTHS[side] + PAD, line + 4.0)],
-                2.0 * ARROW_WIDTH,
-                look.ink,
-            );
+            let end = LABEL_WIDTHS[side] + PAD;
+            canvas.dashed(&[at(0.0, *line), at(end, *line)], ARROW_WIDTH, look);
+            canvas.line(&[at(end, line - 4.0), at(end, line + 4.0)], 2.0 * ARROW_WIDTH, look.ink);
         }
     }
     let rail = |(idx, tile): (usize, &StageBox)| {

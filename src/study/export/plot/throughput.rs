@@ -23,12 +23,8 @@ const DELAY: &str = "delay_median_days";
 pub fn page<'s>(story: &'s Story) -> Page<'s> {
     let n_kinds = story.scenario.kinds.len();
     let decided = ("How much gets decided?", "decisions in the 30 days before", DECIDED, "shorter than 30 days");
-    let delivered = (
-        "How much good gets done?",
-        "worth times size of the work completed in the 30 days before; harmful work counts against it",
-        DELIVERED,
-        "shorter than 30 days",
-    );
+    let note = "worth times size of the work completed in the 30 days before; harmful work counts against it";
+    let delivered = ("How much good gets done?", note, DELIVERED, "shorter than 30 days");
     // Where nobody works, as in a foundation that only gives, it would be a line at 0.
     let works = story.series(DELIVERED).iter().any(|date| date.mean.is_some_and(|mean| mean.abs() > 0.0));
     let over: Vec<_> = [decided].into_iter().chain(works.then_some(delivered)).collect();
@@ -43,20 +39,12 @@ pub fn page<'s>(story: &'s Story) -> Page<'s> {
         rows: over.iter().map(|_| PLOT_HEIGHT).chain([interval_rows::height(n_kinds)]).map(panel::row).collect(),
         draw: Box::new(move |canvas, rows| {
             over.iter().zip(rows).for_each(|(panel, row)| draw_series_panel(canvas, *row, story, *panel));
-            let room = add_heading(
-                canvas,
-                rows[over.len()],
-                "Which decisions take longest?",
-                "half of the decisions of a kind take no longer than",
-            );
+            let note = "half of the decisions of a kind take no longer than";
+            let room = add_heading(canvas, rows[over.len()], "Which decisions take longest?", note);
             let span = |(label, id): (String, String)| Span { label, summary: story.summary(&id).copied(), inks: [RED, BLUE] };
             let spans: Vec<Span> = story.kinds(DELAY).into_iter().map(span).collect();
-            let across = ValueAxis {
-                measure: Notation::DAYS,
-                unit: "",
-                what: "days from submission to decision",
-                why: "no decision in any run",
-            };
+            let what = "days from submission to decision";
+            let across = ValueAxis { measure: Notation::DAYS, unit: "", what, why: "no decision in any run" };
             interval_rows::draw(canvas, room, &spans, &across);
         }),
     }

@@ -35,11 +35,8 @@ pub fn throughput(story: &Story) -> Option<String> {
 /// Both errors.
 pub fn errors(story: &Story) -> Option<String> {
     let (harm, good) = (story.summary("harm_passed_share")?, story.summary("good_blocked_share")?);
-    Some(format!(
-        "Of 100 harmful proposals {} pass, of 100 good ones {} are stopped",
-        per_hundred(harm.mean),
-        per_hundred(good.mean)
-    ))
+    let (passed, stopped) = (per_hundred(harm.mean), per_hundred(good.mean));
+    Some(format!("Of 100 harmful proposals {passed} pass, of 100 good ones {stopped} are stopped"))
 }
 
 /// What became of the money.
@@ -51,9 +48,8 @@ pub fn money(story: &Story) -> Option<String> {
         Some(number) => format!("under {sign}{number}"),
         None => format!("{sign}{}", per_hundred(share)),
     };
-    let taken = taken
-        .filter(|taken| *taken > 0.0)
-        .map_or_else(|| "none was stolen".to_owned(), |taken| format!("{} were stolen", part(taken)));
+    let taken = taken.filter(|taken| *taken > 0.0).map(part);
+    let taken = taken.map_or_else(|| "none was stolen".to_owned(), |taken| format!("{taken} were stolen"));
     Some(format!("Of every {sign}100 paid in, {} were spent on work and {taken}", part(spent?)))
 }
 

@@ -80,9 +80,8 @@ impl Cluster<'_> {
     /// The first names, and how many more.
     fn label(&self) -> String {
         match self.names.as_slice() {
-            few if few.len() <= 3 => few.join(", "),
-            [first, second, rest @ ..] => format!("{first}, {second} and {} more", rest.len()),
-            _ => String::new(),
+            [first, second, rest @ ..] if rest.len() > 1 => format!("{first}, {second} and {} more", rest.len()),
+            few => few.join(", "),
         }
     }
 }
@@ -140,7 +139,7 @@ fn draw_labels(canvas: &mut Canvas, frame: Frame, spots: &[Cluster], places: &[[
     for (spot, place) in spots.iter().zip(places).take(MAX_LABELS) {
         let text = spot.label();
         let (width, height) = (width_of(&text, VALUE) + 4.0, SMALL * 1.5);
-        let room = |left: f64, top: f64| Frame { left, top, right: left + width, bottom: top + height };
+        let room = |(left, top): (f64, f64)| Frame { left, top, right: left + width, bottom: top + height };
         let beside = RING_RADIUS + 4.0;
         let corners = place.iter().flat_map(|&(x, y)| {
             [
@@ -160,11 +159,8 @@ fn draw_labels(canvas: &mut Canvas, frame: Frame, spots: &[Cluster], places: &[[
             let beyond = |x: f64, y: f64| (x - frame.left) + (y - frame.bottom);
             beyond(at.left, at.top) < 0.0 && beyond(at.right, at.bottom) > 0.0
         };
-        let free = corners
-            .map(|(left, top)| room(left, top))
-            .filter(|at| inside(at) && !taken.iter().any(|other| other.overlaps(at)))
-            .min_by_key(crosses);
-        let Some(at) = free else { continue };
+        let free = corners.map(room).filter(|at| inside(at) && !taken.iter().any(|other| other.overlaps(at)));
+        let Some(at) = free.min_by_key(crosses) else { continue };
         canvas.fill_box((at.left, at.top), (at.right, at.bottom), WHITE.faded(0.8));
         canvas.text(&text, (at.left + 2.0, at.top + SMALL * 0.25), Anchor::Left, VALUE);
         taken.push(at);

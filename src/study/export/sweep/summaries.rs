@@ -66,14 +66,8 @@ pub fn summarise_points(plan: &Plan, rows: &Rows, order: &[u32], threads: &Threa
             let sights = plan.reported.contains(&column).then(|| spread.sights(&settings, column, &answers, by_point));
             Ok((answers, sights))
         };
-        let seen = threads.install(|| {
-            group
-                .clone()
-                .into_par_iter()
-                .with_min_len(COLUMNS_PER_THREAD)
-                .map_init(Vec::new, one)
-                .collect::<Result<Vec<_>, Error>>()
-        })?;
+        let columns = group.clone().into_par_iter().with_min_len(COLUMNS_PER_THREAD);
+        let seen = threads.install(|| columns.map_init(Vec::new, one).collect::<Result<Vec<_>, Error>>())?;
         for (column, (answers, sights)) in group.zip(seen) {
             points.iter_mut().zip(answers).for_each(|(point, answer)| point.push(answer));
             reported.extend(sights.map(|sights| (column, sights)));

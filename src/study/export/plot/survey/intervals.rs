@@ -19,11 +19,8 @@ pub fn page(survey: &Survey) -> Option<Page<'_>> {
         (_, false) => " The best first.",
         (_, true) => " The twelve best, the best first.",
     };
-    let grey = if n > 1 {
-        " Grey dots are told from the best: over the same dice the 95 % interval of the difference keeps off 0."
-    } else {
-        ""
-    };
+    let grey = " Grey dots are told from the best: over the same dice the 95 % interval of the difference keeps off 0.";
+    let grey = if n > 1 { grey } else { "" };
     let notes = format!("{}{order}{grey}", survey.means());
     let signs = signs(survey, [LegendSymbol::Interval, LegendSymbol::Half, LegendSymbol::Most]);
     Some(Page::titled(&title::title(survey), signs, (notes, heights), move |canvas, rows| {

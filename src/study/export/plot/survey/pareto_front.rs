@@ -35,12 +35,8 @@ pub fn page(survey: &Survey) -> Option<Page<'_>> {
     let subject = if unsure > 0 { format!("{what}; of {unsure} more it is not sure") } else { what };
     let notes = format!("{} {CAPTION}", survey.means());
     Some(Page::titled(&subject, Vec::new(), (notes, vec![PLOT_HEIGHT + panel::AXIS + 20.0]), move |canvas, rows| {
-        let frame = Frame {
-            left: rows[0].left + panel::Y_MARGIN + 8.0,
-            top: rows[0].top + 20.0,
-            bottom: rows[0].bottom - panel::AXIS,
-            ..rows[0]
-        };
+        let Frame { left, top, right, bottom } = rows[0];
+        let frame = Frame { left: left + panel::Y_MARGIN + 8.0, top: top + 20.0, right, bottom: bottom - panel::AXIS };
         draw_scatter(canvas, frame, survey, (front, &dots));
     }))
 }
@@ -182,11 +178,9 @@ fn best_corner(frame: Frame, more: [bool; 2]) -> Frame {
 
 /// An arrow in the corner that is best.
 fn draw_better_arrow(canvas: &mut Canvas, frame: Frame, more: [bool; 2]) {
-    let corner = (
-        if more[0] { frame.right - 10.0 } else { frame.left + 10.0 },
-        if more[1] { frame.top + 10.0 } else { frame.bottom - 10.0 },
-    );
     let (dx, dy) = (if more[0] { -1.0 } else { 1.0 }, if more[1] { 1.0 } else { -1.0 });
+    let (x, y) = (if more[0] { frame.right } else { frame.left }, if more[1] { frame.top } else { frame.bottom });
+    let corner = (x + 10.0 * dx, y + 10.0 * dy);
     canvas.line(&[(corner.0 + 18.0 * dx, corner.1 + 18.0 * dy), corner], THICK, GREY);
     canvas.line(&[(corner.0 + 8.0 * dx, corner.1), corner, (corner.0, corner.1 + 8.0 * dy)], THICK, GREY);
     let side = if more[0] { Anchor::Right } else { Anchor::Left };

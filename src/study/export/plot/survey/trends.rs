@@ -117,14 +117,11 @@ fn facets(survey: &Survey, seen: &Response) -> Option<Vec<Facet>> {
             share if share < 0.5 => "nothing".to_owned(),
             share => format!("{share:.0} %"),
         };
-        let part = |trend: &&Trend| Facet {
-            label: format!("{}{}: {}", trend.axis, unit_suffix(trend.suffix), share(trend)),
-            name: format!("{}{}", trend.axis, unit_suffix(trend.suffix)),
-            course: Curve {
-                dots: trend.bins.iter().map(|(at, summary)| (*at, *summary, true)).collect(),
-                classes: trend.classes.clone(),
-                labels: None,
-            },
+        let part = |trend: &&Trend| {
+            let name = format!("{}{}", trend.axis, unit_suffix(trend.suffix));
+            let dots = trend.bins.iter().map(|(at, summary)| (*at, *summary, true)).collect();
+            let course = Curve { dots, classes: trend.classes.clone(), labels: None };
+            Facet { label: format!("{name}: {}", share(trend)), name, course }
         };
         return Some(trends.iter().map(part).collect());
     }
