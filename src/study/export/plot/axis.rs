@@ -190,7 +190,7 @@ pub fn draw_y_grid(canvas: &mut Canvas, frame: Frame, scale: &Scale) {
 
 #[cfg(test)]
 mod tests {
-    use super::{Scale, round_within};
+    use super::{AxisRange, Scale};
 
     fn labels(max: f64, most: u32) -> Vec<String> {
         Scale::from_zero(max, most).ticks().map(|(_, label)| label).collect()
